@@ -32,7 +32,7 @@ int ask_cluster(const ConsoleRequest& request) {
   auto opened = open_source(request.what, request.load);
   if (const auto* error = std::get_if<InputError>(&opened)) return bad_input(request.what, *error);
   const auto& [scenario, link] = std::get<Source>(opened);
-  const Console* console = console_of(scenario.spec.hosts);
+  const ConsoleCommands* console = console_commands_of(scenario.spec.hosts);
   if (!console) return bad_input(request.what, {"", "this scenario has no cluster that runs manifests"});
   warn_of_other_rules(std::get<Source>(opened));
   const Time at = request.at.value_or(link && link->reached > Time::zero() ? link->reached : scenario.until);

@@ -14,8 +14,8 @@
 #include "core/cli/traces.h"
 #include "core/promql/rules/file_kind.h"
 #include "core/protocols/importer.h"
-#include "core/protocols/monitoring.h"
 #include "core/protocols/own_program.h"
+#include "core/protocols/parts/monitoring/monitoring.h"
 #include "core/search/drill/risks.h"
 #include "core/search/drill/systems.h"
 #include "core/text/json_edit.h"
@@ -466,7 +466,7 @@ class InputBuilder {
     Imported& imported = std::get<Imported>(result);
     check_guesses(importer, files, imported);
     expect_to_start(importer, imported);
-    if (importer.origin && (given || files.size() > 1)) name_file_at_fault(texts, imported.scenario);
+    if (importer.option->origin && (given || files.size() > 1)) name_file_at_fault(texts, imported.scenario);
     all_.append(std::move(imported));
   }
 

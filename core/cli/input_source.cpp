@@ -1,6 +1,7 @@
 // The scenario, the link and the command line of an input that has been read.
 #include <algorithm>
 
+#include "core/base/code_permission.h"
 #include "core/cli/input.h"
 #include "core/cli/output.h"
 #include "core/cli/program.h"
@@ -53,7 +54,7 @@ Link link_of(const Input& input, const LoadOptions& options, const Source& sourc
 
 std::string run_arguments(const Input& input, const LoadOptions& options) {
   std::string arguments = input.arguments;
-  if (script::was_code_allowed()) arguments += " --allow-code";
+  if (was_code_allowed()) arguments += " --allow-code";
   if (options.mutation)
     arguments += " --mutation " + shell_word(options.mutation->empty() ? "none" : *options.mutation);
   for (const Setting& setting : options.settings) arguments += " --set " + shell_word(setting.text());

@@ -1,7 +1,7 @@
 #include "core/cli/options.h"
 
+#include "core/base/code_permission.h"
 #include "core/protocols/importer.h"
-#include "core/script/program.h"
 #include "core/search/sweep/sweep_plan.h"
 
 namespace netsplit::cli {
@@ -30,7 +30,7 @@ void add_assume(CLI::App& app, std::vector<std::string>& assumptions) {
 
 void add_allow_code(CLI::App& app) {
   app.add_flag_callback(
-      "--allow-code", [] { script::allow_code(); },
+      "--allow-code", [] { allow_code(); },
       "Run JavaScript that comes with the input. Only for authors whom you trust");
 }
 

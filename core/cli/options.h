@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "core/cli/input.h"
-#include "core/search/assessment.h"
 #include "core/text/plain_text.h"
+#include "core/timeline/assessment.h"
 
 // The options that several commands have, each declared once. Of two names, the second is an earlier spelling.
 namespace netsplit::cli {

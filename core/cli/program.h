@@ -8,8 +8,8 @@
 
 #include "core/cli/files.h"
 #include "core/cli/input.h"
-#include "core/search/assessment.h"
 #include "core/search/explore/options.h"
+#include "core/timeline/assessment.h"
 
 namespace netsplit {
 class ScenarioRun;

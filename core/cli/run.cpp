@@ -18,7 +18,6 @@
 #include "core/link/verification.h"
 #include "core/scenario/reading.h"
 #include "core/search/decisive_defaults.h"
-#include "core/search/outcome_words.h"
 #include "core/search/trial.h"
 #include "core/search/verdict_words.h"
 #include "core/text/json_edit.h"
@@ -29,6 +28,7 @@
 #include "core/timeline/brief.h"
 #include "core/timeline/description.h"
 #include "core/timeline/health_report.h"
+#include "core/timeline/outcome_words.h"
 #include "core/timeline/score_text.h"
 #include "scenarios_embedded.h"
 

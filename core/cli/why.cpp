@@ -3,7 +3,7 @@
 #include "core/cli/output.h"
 #include "core/cli/program.h"
 #include "core/cli/progress.h"
-#include "core/protocols/monitoring.h"
+#include "core/protocols/parts/monitoring/monitoring.h"
 #include "core/search/alerts/alert_report.h"
 #include "core/search/verdict_words.h"
 #include "core/search/why/brief.h"

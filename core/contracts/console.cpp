@@ -15,11 +15,11 @@ std::vector<const Role*> roles_in(const World& world) {
 
 }  // namespace
 
-Printout ask_console(const Console& console, const World& world, std::string_view line, std::size_t most) {
+Printout ask_console(const ConsoleCommands& console, const World& world, std::string_view line, std::size_t most) {
   return console.answer(line, roles_in(world), world.now(), most);
 }
 
-std::optional<ConsoleChange> change_asked(const Console& console, const World& world, std::string_view line) {
+std::optional<ConsoleChange> change_asked(const ConsoleCommands& console, const World& world, std::string_view line) {
   return console.change(line, roles_in(world), world.now());
 }
 

@@ -72,22 +72,28 @@ struct Contact {
   bool operator==(const Contact&) const = default;
 };
 
+/// What the stage shows of a cluster.
 struct Console {
-  std::string_view machine;                 ///< the role that has tenants
-  std::span<const std::string_view> usual;  ///< lines that are worth a button
-  /// No table has more than `most` rows. For a change: what it has printed since it was last made.
-  Printout (*answer)(std::string_view line, std::span<const Role* const> roles, Time now, std::size_t most);
+  std::string_view machine;  ///< the role that has tenants
   /// `elapsed`: on its own clock.
   Tenancy (*tenancy)(const Role& machine, Time elapsed);
   LoopPart (*part_of)(const Value& message);
   /// None for a role that serves no watches.
   std::vector<Contact> (*contacts)(const Role& role);
+};
+
+/// The lines that can be typed into it.
+struct ConsoleCommands {
+  std::span<const std::string_view> usual;  ///< lines that are worth a button
+  /// No table has more than `most` rows. For a change: what it has printed since it was last made.
+  Printout (*answer)(std::string_view line, std::span<const Role* const> roles, Time now, std::size_t most);
   /// Nothing for a line that asks for no change.
   std::optional<ConsoleChange> (*change)(std::string_view line, std::span<const Role* const> roles, Time now);
 };
 
-Printout ask_console(const Console& console, const World& world, std::string_view line, std::size_t most = SIZE_MAX);
-std::optional<ConsoleChange> change_asked(const Console& console, const World& world, std::string_view line);
+Printout ask_console(const ConsoleCommands& console, const World& world, std::string_view line,
+                     std::size_t most = SIZE_MAX);
+std::optional<ConsoleChange> change_asked(const ConsoleCommands& console, const World& world, std::string_view line);
 
 /// In characters, with the names of the columns.
 std::vector<std::size_t> column_widths(const Printout::Block& block);

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "core/protocols/catalog.h"
-#include "core/protocols/importer.h"
+#include "core/protocols/file_option.h"
 #include "core/protocols/parts/written_config.h"
 #include "core/protocols/preset.h"
 #include "core/scenario/fields/aliases.h"

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "core/protocols/catalog.h"
-#include "core/protocols/importer.h"
+#include "core/protocols/file_option.h"
 #include "core/scenario/fields/read_fields.h"
 #include "core/scenario/fields/scenario_fields.h"
 #include "core/text/json_edit.h"

@@ -76,7 +76,7 @@ RecognisedFile recognise_file(std::string_view path, std::string_view text) {
   const Importer* importer = importer_of_text(text);
   const bool is_scenario = is_scenario_text(text);
   // Almost any text can pass for lines of settings.
-  if (!is_scenario && (!importer || importer->form == Importer::Form::lines)) {
+  if (!is_scenario && (!importer || importer->option->form == FileOption::Form::lines)) {
     using Kind = promql::rules::FileKind;
     const Kind kind = promql::rules::kind_of_file(text);
     for (const auto& [wanted, found] : {std::pair{Kind::rules, "alert rules"},

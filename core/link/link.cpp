@@ -7,12 +7,13 @@
 #include <iterator>
 #include <utility>
 
+#include "core/base/code_permission.h"
 #include "core/edit/draft.h"
 #include "core/protocols/version_defaults.h"
+#include "core/scenario/built_in.h"
 #include "core/scenario/fields/read_fields.h"
 #include "core/scenario/fields/write_command.h"
 #include "core/scenario/processes.h"
-#include "core/script/program.h"
 #include "core/text/packing.h"
 #include "core/text/plain_text.h"
 #include "core/text/words.h"
@@ -100,6 +101,8 @@ void load_linked_scenario(LinkDraft& d) {
   const LoadOptions options{link.seed, link.mutation};
   std::string name = "link";
   if (link.scenario_text.empty()) {
+    if (!missing_files(link.scenario_name).empty())
+      refuse(std::string(kWhere), fmt::format("{} has not been fetched yet", link.scenario_name));
     std::string text(text_in_edition(link.scenario_name, link.edition));
     if (!text.empty() && link.rules.value_or(1) < kFirstRulesWithVersion2 && scenario_version(text) > 1)
       text = as_version_1(text);
@@ -112,7 +115,7 @@ void load_linked_scenario(LinkDraft& d) {
                                            : load_stage(link.scenario_text, name, options);
   if (const auto* error = std::get_if<InputError>(&loaded))
     refuse(fmt::format("link: scenario{}", error->path),
-           error->message + (error->path == "/program" && !script::is_code_allowed()
+           error->message + (error->path == "/program" && !is_code_allowed()
                                  ? ""
                                  : "; the link is damaged, or was made by a newer Netsplit"));
   d.opened.scenario = std::move(std::get<Scenario>(loaded));
@@ -253,6 +256,15 @@ bool is_figure_address(std::string_view text) {
   return text.size() <= kLongestAddress && words_in(text, " \t\r\n").size() == 1 &&
          text.find("#v") == std::string_view::npos && text.find("%23v") == std::string_view::npos &&
          query_field(text, "view").starts_with("figure") && !query_field(text, "scenario").empty();
+}
+
+std::string built_in_name_in_link(std::string_view text) {
+  const auto json = unpack(text);
+  if (std::holds_alternative<InputError>(json)) return {};
+  const auto parsed = JsonTree::parse(std::get<std::string>(json));
+  const auto* tree = std::get_if<JsonTree>(&parsed);
+  const std::optional<Json> name = tree ? json_field(tree->root(), "scenario") : std::nullopt;
+  return name && name->is(Json::Kind::string) ? std::string(name->text()) : std::string();
 }
 
 void Link::identify(const World& world) {

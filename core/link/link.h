@@ -50,6 +50,8 @@ struct OpenedLink {
 };
 /// Whether this is an address that names a built-in figure and has no fragment: "?view=figure&scenario=course/saga".
 bool is_figure_address(std::string_view text);
+/// The built-in scenario that a link or such an address names, without loading it. Empty if it names none, or is damaged.
+std::string built_in_name_in_link(std::string_view text);
 /// Reads such an address, or a fragment with or without the URL before it. Inflates at most 256 KiB. Never throws, whatever the text.
 Expected<OpenedLink> decode_link(std::string_view text, LinkTo to = LinkTo::run);
 

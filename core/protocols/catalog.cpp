@@ -1,37 +1,39 @@
 #include "core/protocols/catalog.h"
 
 #include <algorithm>
-#include <array>
 #include <cassert>
 
 #include "core/protocols/family.h"
+#include "core/protocols/family_list.h"
+#include "core/protocols/family_tools.h"
 
 namespace netsplit {
+namespace {
 
-#define FAMILY(name)      \
-  namespace name {        \
-  const Family& family(); \
-  }
-#include "core/protocols/families.def"
-#undef FAMILY
-
-std::span<const Family* const> families() {
-#define FAMILY(name) &name::family(),
-  static const std::array all{
-#include "core/protocols/families.def"
-  };
-#undef FAMILY
-  return all;
+const ListedFamily& listing_of(const Family& family) {
+  const auto all = families();
+  const auto found = std::find(all.begin(), all.end(), &family);
+  assert(found != all.end());
+  return family_list()[static_cast<std::size_t>(found - all.begin())];
 }
 
-std::string_view name_of(const Family& family) {
-#define FAMILY(name) #name,
-  static constexpr std::array kNames{
-#include "core/protocols/families.def"
-  };
-#undef FAMILY
-  const auto all = families();
-  return kNames[static_cast<std::size_t>(std::find(all.begin(), all.end(), &family) - all.begin())];
+}  // namespace
+
+std::span<const Family* const> families() {
+  static const std::vector<const Family*> linked = [] {
+    std::vector<const Family*> all;
+    for (const ListedFamily& listed : family_list()) all.push_back(&listed.family());
+    return all;
+  }();
+  return linked;
+}
+
+std::string_view name_of(const Family& family) { return listing_of(family).name; }
+
+const FamilyTools& tools_of(const Family& family) {
+  static constexpr FamilyTools kNone;
+  const auto tools = listing_of(family).tools;
+  return tools ? tools() : kNone;
 }
 
 std::span<const RoleEntry> catalog() {

@@ -68,6 +68,8 @@ struct Exchange {
 inline std::vector<Monitor> no_monitors(std::span<const NodeId>) { return {}; }
 
 class PendingRequestReader;
+struct HostSpec;
+struct ImpliedZone;
 struct Naming;
 struct ProcessHooks;
 namespace resource {
@@ -112,6 +114,8 @@ struct RoleEntry {
   void (*resources)(const Role& role, resource::Reader& reader) = nullptr;
   /// Somebody else runs it, so a change of its options is nothing that the user has pushed.
   bool is_external = false;
+  /// The zones that its options give to nodes without one (implied_zones.h). The role need not be completed.
+  std::vector<ImpliedZone> (*implied_zones)(const Role& role, std::span<const HostSpec> hosts) = nullptr;
 };
 
 /// The roles of all families (family.h), one after the other.

@@ -37,6 +37,8 @@ struct CloudReader {
   CloudState (*state)(const World& world) = nullptr;
   /// The command that takes a statement out of its policy in the run, or puts it back.
   Command (*switch_statement)(const World& world, std::uint32_t statement, bool on) = nullptr;
+  /// aws::account_name, for the stage, which does not link that library.
+  std::string (*account_name)(const aws::Cloud& cloud, const std::string& id) = nullptr;
 
   static std::span<const Label* const> claims() { return {}; }
   void observe(NodeId, const Role&, Time, std::vector<Finding>&) {}

@@ -11,8 +11,8 @@
 #include "core/protocols/catalog.h"
 #include "core/sim/world.h"
 
-// A family of protocols is a folder. What the rest of the program has to know of it stands in its family.cpp, and its name in
-// families.def; nothing else names it.
+// A family of protocols is a folder. What the rest of the program has to know of it stands in its family.cpp and its tools.cpp
+// (family_tools.h), and its name in families.def; nothing else names it.
 namespace netsplit {
 
 /// A note of a role that reads better as a sentence than as its label and its number.
@@ -60,21 +60,21 @@ struct RoleSynonyms {
 struct Console;
 struct Contender;
 struct DrawingTable;
-struct Drill;
 struct Exhibit;
 struct ExhibitSource;
-struct Importer;
+struct FileOption;
 struct MetricsStore;
 struct NodeProblem;
 struct ProductTable;
-namespace advice {
-struct Rule;
-}
+struct ProgramRunner;
 namespace metrics {
 struct Exporter;
 }
 namespace service {
 struct DriverKind;
+}
+namespace sql {
+struct Engine;
 }
 
 struct Family {
@@ -94,11 +94,11 @@ struct Family {
   std::span<const RoleSynonyms> synonyms = {};
   /// The role that a comparison takes as the client of all servers with the contract that this role asks.
   std::string_view default_client = {};
-  /// The kinds of files that users can bring for it (importer.h).
-  std::span<const Importer* const> importers = {};
+  /// The options in which its roles hold users' files (file_option.h).
+  std::span<const FileOption* const> file_options = {};
   /// Completes its roles with what only the whole scenario tells, before they are checked. Other roles stay as they are.
   std::optional<NodeProblem> (*complete_roles)(std::span<Role> roles, std::span<const HostSpec> hosts) = nullptr;
-  /// Its own command-line tool, which shows the state of a run (contracts/console.h).
+  /// What runs on the machines of its clusters, as its own command-line tool would show it (contracts/console.h).
   const Console* console = nullptr;
   /// Its probe of a run's health; an empty one if the scenario has nothing for it to look at.
   HealthProbe (*health_probe)(const WorldSpec&) = nullptr;
@@ -106,19 +106,20 @@ struct Family {
   std::span<const service::DriverKind* const> drivers = {};
   /// What its roles expose to a monitoring system, besides requests and machines (contracts/metrics.h).
   std::span<const metrics::Exporter* const> exporters = {};
-  /// If some of its roles store metrics: how they are read (monitoring.h).
+  /// If some of its roles store metrics: how they are read (parts/monitoring/monitoring.h).
   const MetricsStore* metrics_store = nullptr;
-  /// Its ordinary faults, and what in the user's files lets them hurt (drill.h).
-  const Drill* drill = nullptr;
   /// Adds the tables that the stage shows beside its nodes (exhibit.h).
   void (*exhibits)(const ExhibitSource& source, std::vector<Exhibit>& all) = nullptr;
-  /// What people change when it goes wrong, and what calls for that (parts/advice/rule.h).
-  std::vector<const advice::Rule*> (*rules)() = nullptr;
   /// The products that its roles can be `like` (preset.h).
   const ProductTable* products = nullptr;
   /// What its real programs talk over. A protocol that is taught for how it copes with lost messages keeps `messages`.
   Transport transport = Transport::messages;
+  /// If its roles run users' own programs (own_program.h).
+  const ProgramRunner* program_runner = nullptr;
+  /// If its roles embed the shared SQL engine: that of this role, or null (parts/sql/engine_of.h).
+  const sql::Engine* (*sql_engine)(const Role& role) = nullptr;
 };
+/// Those that this program was linked with, in the order of families.def.
 std::span<const Family* const> families();
 /// Of its folder, which is that of its namespace, too.
 std::string_view name_of(const Family& family);

@@ -6,7 +6,7 @@
 #include <cassert>
 #include <utility>
 
-#include "core/protocols/family.h"
+#include "core/protocols/family_tools.h"
 #include "core/text/credentials.h"
 #include "core/text/json_edit.h"
 #include "core/text/line_edit.h"
@@ -91,16 +91,11 @@ std::vector<std::string> Imported::lines() const {
 std::span<const Importer* const> importers() {
   static const std::vector<const Importer*> listed = [] {
     std::vector<const Importer*> all;
-    for (const Family* family : families()) all.insert(all.end(), family->importers.begin(), family->importers.end());
+    for (const Family* family : families())
+      for (const Importer* importer : tools_of(*family).importers) all.push_back(importer);
     return all;
   }();
   return listed;
-}
-
-std::vector<std::string> harmless_lines(const IgnoredInput& ignored) {
-  std::vector<std::string> lines = ignored.lines;
-  for (const InputCaveat& caveat : ignored.caveats) std::erase(lines, caveat.text);
-  return lines;
 }
 
 const Importer* find_importer(std::string_view name) {
@@ -155,17 +150,6 @@ std::optional<ImportError> add_each(std::span<const UserFile> files, Imported& i
   return std::nullopt;
 }
 
-bool holds_documents(std::string_view option) {
-  const Importer* importer = find_importer(option);
-  return importer && importer->form == Importer::Form::documents;
-}
-
-void visit_config(std::string_view role, RoleDraft& draft, const PendingOptions& config, Options& o) {
-  for (const Importer* importer : importers())
-    if (importer->visit_options && importer->visit_options(role, draft, config, o)) return;
-  draft.options(o);
-}
-
 const UserFile* file_with_error(std::span<const UserFile> files, const InputError& error) {
   const std::string option = error.path.substr(error.path.rfind(' ') + 1);
   const UserFile* last = nullptr;
@@ -180,17 +164,6 @@ const UserFile* file_with_error(std::span<const UserFile> files, const InputErro
 std::string imported_place(std::size_t line, std::string_view option) {
   if (line == 0) return fmt::format("the default or assumed {}", option);
   return fmt::format("line {} of the imported file, {}", line, option);
-}
-
-InputError problem_in_config(std::string_view role, const PendingOptions& config, const std::string& option,
-                             const std::string& message) {
-  for (const Importer* importer : importers())
-    if (const auto origin = importer->origin ? importer->origin(role, config, option) : std::nullopt) {
-      // A field with an origin was set by an import, so the user knows the file's line and not the scenario's path.
-      if (json_field(config.json, option)) return {*origin, message};
-      return {path_to(config.path, importer->name), *origin + ": " + message};
-    }
-  return {config.path + "/" + option, message};
 }
 
 }  // namespace netsplit

@@ -8,18 +8,15 @@
 #include <vector>
 
 #include <memory>
-#include "core/contracts/input_caveat.h"
 #include "core/protocols/assumptions.h"
+#include "core/protocols/file_option.h"
 #include "core/text/json_tree.h"
 #include "core/text/patch.h"
 
-// The one way in for files that users bring. Families list their importers in family.cpp; the command line, paste and drop all ask
+// The one way in for files that users bring. Families list their importers in tools.cpp; the command line, paste and drop all ask
 // that list. README.md says how to add one.
 namespace netsplit {
 
-class Options;
-class Role;
-class RoleDraft;
 struct ApplicationModel;
 
 /// A file as the user wrote it.
@@ -64,36 +61,13 @@ struct ImportError {
   InputError error;      ///< its path is a place in the file, "line 3"; empty for the file as a whole
 };
 
-/// What a scenario holds of imported files that has no effect on the run. Never a value, which may be a secret.
-struct IgnoredInput {
-  std::vector<std::string> lines;     ///< everything, for reports
-  std::string json;                   ///< the same as a JSON value
-  std::vector<std::string> warnings;  ///< those lines that may point to a mistake, such as a misspelt name
-  std::size_t not_modelled = 0;       ///< how many other names there are
-  std::vector<InputCaveat> caveats;   ///< those that could change the answer; reports put them first
-};
-
-/// Its lines without those that are caveats.
-std::vector<std::string> harmless_lines(const IgnoredInput& ignored);
-
-/// The config of a role in a scenario, before it is read.
-struct PendingOptions {
-  std::optional<Json> json;
-  std::string path;
-};
-
 struct Importer {
   /// How sure an importer is that a text is its kind of file. The surest one gets it.
   enum class Match : std::uint8_t { no, likely, certain };
-  /// The forms in which a scenario may hold such a file, besides one string.
-  enum class Form : std::uint8_t {
-    lines,      ///< an array of lines
-    documents,  ///< an array of lines, or of JSON objects
-  };
 
-  std::string_view name;  ///< of the flag --NAME, and of the text option in which roles hold such files
+  std::string_view name;  ///< of the flag --NAME, and of its option
   std::string_view help;  ///< of the flag
-  Form form = Form::lines;
+  const FileOption* option;
   std::string_view scenario;  ///< the built-in scenario that takes the files when there is no other that accepts them
   std::string_view needs;     ///< what a scenario needs to accept them, for errors: "found a scenario without ..."
 
@@ -102,8 +76,6 @@ struct Importer {
   bool (*accepts)(std::string_view scenario);
   /// Puts files into a scenario that accepts them. Keeps no value that has no effect, since it may be a secret.
   std::optional<ImportError> (*add)(std::span<const UserFile> files, Imported& into);
-  /// Looks at a loaded scenario, so that it also covers what was written there by hand or came in a link.
-  IgnoredInput (*ignored)(std::string_view scenario, std::span<const Role> roles);
 
   std::string_view title;            ///< of the page's notice when something was taken
   std::string_view title_unchanged;  ///< and when nothing was
@@ -114,15 +86,13 @@ struct Importer {
   /// Whether these overrides are a reason to call `add` without any file. May be null.
   bool (*needs_no_file)(std::span<const Override> overrides) = nullptr;
 
-  // Only for files whose lines are the options of roles. Both return false or nothing for a role that reads no such file.
-  /// Visits a role's options with the values of the file in its config as their defaults. Refuses a bad value.
-  bool (*visit_options)(std::string_view role, RoleDraft& draft, const PendingOptions& config, Options& o) = nullptr;
-  /// The line of that file from which an option has its value: "line 2, acks".
-  std::optional<std::string> (*origin)(std::string_view role, const PendingOptions& config,
-                                       std::string_view option) = nullptr;
+  IgnoredInput ignored(std::string_view text, std::span<const Role> roles) const {
+    return option->ignored(text, roles);
+  }
 };
 
 /// Those of all families, in the order of families.def. Files of several kinds are imported in this order.
+/// Empty in a program without tools.
 std::span<const Importer* const> importers();
 /// Null if there is none with this name.
 const Importer* find_importer(std::string_view name);
@@ -145,16 +115,9 @@ Expected<Imported> import_file(const Importer& importer, std::string_view scenar
 std::optional<ImportError> add_each(std::span<const UserFile> files, Imported& into,
                                     void (*add)(std::string_view file, Imported& into));
 
-/// Whether the text option with this name may also be written as an array of lines or of objects.
-bool holds_documents(std::string_view option);
-/// Visits the options of a role, with the defaults that a file in its config gives them. Refuses a bad value in that file.
-void visit_config(std::string_view role, RoleDraft& draft, const PendingOptions& config, Options& o);
 /// The path of an error about an option that an import has set.
 std::string imported_place(std::size_t line, std::string_view option);
 /// The last file that has the error's imported_place; null for any other error.
 const UserFile* file_with_error(std::span<const UserFile> files, const InputError& error);
-/// The error for a problem with an option. It names the line of the file if the value came from one.
-InputError problem_in_config(std::string_view role, const PendingOptions& config, const std::string& option,
-                             const std::string& message);
 
 }  // namespace netsplit

@@ -1,5 +1,5 @@
 #pragma once
-// Users' own programs, as the loader, the shrinker and the command line see them. The family that runs them defines all this.
+// Users' own programs, as the loader, the shrinker and the command line see them.
 #include <cstdint>
 #include <optional>
 #include <set>
@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/script/event.h"
 #include "core/script/program.h"
 #include "core/sim/world.h"
 
@@ -42,6 +43,25 @@ inline constexpr const char* kHeldFixed = told_as(
 /// `drawn_until`: the end of the faults that are drawn from the seed.
 /// Throws a Refusal if the scenario does not fit. REQUIRES: the script is in order of time.
 void install_program(WorldSpec& spec, const OwnProgram* program, Time drawn_until, Time until);
+
+/// Throws a Refusal with this `path` if a newer release made the recording. REQUIRES: program_runner().
+void refuse_newer_recording(std::string_view packed, const std::string& path);
+/// Whether the nodes run a program that reports its Raft log.
+bool reports_logs(const World& world);
+
+/// The family that runs programs registers these. The functions of the same names call them, here and in own_variables.h.
+struct ProgramRunner {
+  void (*install_program)(WorldSpec& spec, const OwnProgram* program, Time drawn_until, Time until);
+  void (*refuse_newer_recording)(std::string_view packed, const std::string& path);
+  bool (*reports_logs)(const World& world);
+  std::span<const script::Variable> (*script_variables)(const Role& role);
+  script::Members (*script_members)(const Role& role, std::span<const std::uint32_t> path, std::uint32_t first,
+                                    std::uint32_t end);
+};
+/// Null if that family is not linked. Then no scenario with a program loads.
+const ProgramRunner* program_runner();
+
+// That family defines the functions below itself. Only the tools call them, and link it.
 
 /// The options of `netsplit test`.
 struct TestPlan {
@@ -109,9 +129,6 @@ std::vector<KeyEvent> aimed_faults(const World& world);
 /// The changes of the nodes' reported state that led to the breach of this claim. Empty if it was not found in reports.
 std::vector<KeyEvent> reported_changes(const World& world, std::string_view claim);
 
-/// Whether the nodes run a program that reports its Raft log.
-bool reports_logs(const World& world);
-
 /// The option of the clients that lists the aimed faults, with spaces between them.
 inline constexpr std::string_view kAimedFaultsOption = "aimed_faults";
 /// The one that was begun last; empty if there is none.
@@ -147,7 +164,5 @@ struct ProcessOutput {
 
 /// REQUIRES: they are in order of time.
 std::string pack_recording(std::span<const ProcessOutput> outputs);
-/// Throws a Refusal with this `path` if a newer release made the recording.
-void refuse_newer_recording(std::string_view packed, const std::string& path);
 
 }  // namespace netsplit

@@ -9,7 +9,7 @@
 #include "core/base/sort_stably.h"
 #include "core/contracts/node_problem.h"
 #include "core/protocols/family.h"
-#include "core/protocols/importer.h"
+#include "core/protocols/file_option.h"
 #include "core/protocols/parts/asked.h"
 #include "core/protocols/parts/idle.h"
 #include "core/protocols/preset.h"
@@ -193,10 +193,10 @@ void check_mutation(const Scenario& s) {
 }
 
 void collect_caveats(Scenario& s) {
-  for (const Importer* importer : importers()) {
+  for (const FileOption* held : file_options()) {
     // Most scenarios hold no imported file, and are not parsed again for it.
-    if (s.text.find(importer->name) == std::string::npos && s.text.find("\\u") == std::string::npos) continue;
-    for (InputCaveat& caveat : importer->ignored(s.text, s.spec.roles).caveats) s.doubts.push_back(std::move(caveat));
+    if (s.text.find(held->name) == std::string::npos && s.text.find("\\u") == std::string::npos) continue;
+    for (InputCaveat& caveat : held->ignored(s.text, s.spec.roles).caveats) s.doubts.push_back(std::move(caveat));
   }
 }
 
@@ -388,6 +388,7 @@ Expected<Scenario> load_outline(std::string_view text, std::string_view name) {
 Expected<Scenario> load_builtin(std::string_view name, const LoadOptions& options) {
   std::vector<std::string_view> names;
   for (const EmbeddedScenario& s : embedded_scenarios()) {
+    if (s.name == name && s.text.empty()) return InputError{"", fmt::format("{} has not been fetched yet", name)};
     if (s.name == name) return load_scenario(s.text, s.name, options);
     names.push_back(s.name);
   }

@@ -5,6 +5,7 @@
 #include <memory>
 #include <utility>
 
+#include "core/base/code_permission.h"
 #include "core/scenario/editions.h"
 #include "core/scenario/fields/fields.h"
 #include "core/text/json_edit.h"
@@ -64,7 +65,7 @@ bool is_starter(const script::Program& files) {
 std::vector<BuiltInExercise> find_exercises() {
   std::multimap<std::int64_t, BuiltInExercise> by_order;
   for (const EmbeddedScenario& scenario : embedded_scenarios()) {
-    if (!scenario.name.starts_with(kExercises)) continue;
+    if (!scenario.name.starts_with(kExercises) || scenario.text.empty()) continue;
     const auto text_at = [&](std::string_view place) { return text_in(scenario.text, place); };
     by_order.emplace(*parse_integer(text_at("/exercise/order")),
                      BuiltInExercise{std::string(scenario.name), text_at("/title"), text_at("/program/0/text")});
@@ -88,10 +89,11 @@ void program_fields(Fields& f, Scenario& scenario) {
   f.text("recording", program.recording, kLongestScenario,
          "In place of a program: what real processes printed. `netsplit test` writes it.");
   if (!f.reading() || (program.files.empty() && program.recording.empty() && !program.exercise)) return;
+  if (!program_runner()) refuse("/program", "found a program, expected none: this build of Netsplit cannot run one");
   refuse_newer_recording(program.recording, "/recording");
   f.check_that(program.files.empty() != program.recording.empty(),
                R"(found both or neither of "program" and "recording", expected one of them)");
-  if (!program.files.empty() && !script::is_code_allowed() && !is_starter(program.files))
+  if (!program.files.empty() && !is_code_allowed() && !is_starter(program.files))
     refuse("/program",
            "found JavaScript, which is not sandboxed outside the browser. If you trust its author, add --allow-code");
   scenario.program = std::make_shared<const OwnProgram>(std::move(program));

@@ -6,7 +6,7 @@
 #include <algorithm>
 
 #include "core/protocols/family.h"
-#include "core/protocols/importer.h"
+#include "core/protocols/file_option.h"
 #include "core/protocols/preset.h"
 #include "core/scenario/fields/posts.h"
 #include "core/scenario/fields/read_fields.h"

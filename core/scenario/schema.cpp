@@ -3,7 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "core/protocols/catalog.h"
-#include "core/protocols/importer.h"
+#include "core/protocols/file_option.h"
 #include "core/scenario/fields/read_fields.h"
 #include "core/scenario/fields/read_values.h"
 #include "core/scenario/fields/scenario_fields.h"
@@ -69,11 +69,10 @@ class SchemaFields final : public Fields {
   void flag(std::string_view n, bool& v, std::string_view doc) override { add(n, {{"type", "boolean"}}, doc, "", v); }
   void text(std::string_view n, std::string& v, std::size_t longest, std::string_view doc) override {
     const Document text{{"type", "string"}, {"maxLength", longest}};
-    const Importer* importer = find_importer(n);
-    if (!importer) return add(n, text, doc, "", v.empty() ? Document() : Document(v));
+    const FileOption* held = find_file_option(n);
+    if (!held) return add(n, text, doc, "", v.empty() ? Document() : Document(v));
     const Document line = {{"type", "string"}};
-    if (importer->form == Importer::Form::lines)
-      return add(n, {{"oneOf", {line, array_of(line, 0, kMostValues)}}}, doc);
+    if (held->form == FileOption::Form::lines) return add(n, {{"oneOf", {line, array_of(line, 0, kMostValues)}}}, doc);
     add(n, {{"anyOf", {text, array_of(text, 0, kMostValues), array_of({{"type", "object"}}, 0, kMostValues)}}}, doc);
   }
   void choice(std::string_view n, int& v, std::span<const std::string_view> names, std::string_view doc) override {

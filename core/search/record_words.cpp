@@ -7,9 +7,9 @@
 #include "core/contracts/database.h"
 #include "core/contracts/kv.h"
 #include "core/protocols/family.h"
-#include "core/search/command_words.h"
-#include "core/search/outcome_words.h"
+#include "core/timeline/command_words.h"
 #include "core/timeline/description.h"
+#include "core/timeline/outcome_words.h"
 
 namespace netsplit::search {
 namespace {

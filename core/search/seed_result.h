@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/protocols/own_program.h"
-#include "core/search/assessment.h"
+#include "core/timeline/assessment.h"
 
 namespace netsplit::search {
 

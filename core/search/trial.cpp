@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "core/checkers/transactions/allowed_anomalies.h"
-#include "core/search/assessment.h"
 #include "core/search/deadlock.h"
 #include "core/timeline/health_report.h"
 
@@ -156,6 +155,17 @@ void Trial::completed(OpId op, RecordId id, Time at, Outcome outcome, const Valu
   health_watch_.completed(op, at, outcome, result);
   store_.completed(op, id, at, outcome, result);
   if (also_) also_->completed(op, id, at, outcome, result);
+}
+
+Assessment assess(const Trial& trial) {
+  RunFacts facts = facts_of(trial.scenario(), trial.world(), trial.run().stopped_because().has_value());
+  facts.broken.clear();
+  for (const Broken& broken : trial.broken()) facts.broken.push_back(broken.claim);
+  facts.unknown = trial.undecided();
+  facts.failed_to_start = trial.failed_to_start();
+  facts.health = trial.health().status;
+  facts.input = trial.scenario().review.get();
+  return assess(facts);
 }
 
 }  // namespace netsplit::search

@@ -8,6 +8,7 @@
 #include "core/checkers/linearizability/store_watch.h"
 #include "core/scenario/run.h"
 #include "core/scenario/service_log.h"
+#include "core/timeline/assessment.h"
 #include "core/timeline/health_watch.h"
 
 namespace netsplit::search {
@@ -103,5 +104,8 @@ class Trial final : public RecordSink {
   bool judged_ = false;
   ScenarioRun run_;  ///< last: it records into what stands above
 };
+
+/// REQUIRES: the trial is over.
+Assessment assess(const Trial& trial);
 
 }  // namespace netsplit::search

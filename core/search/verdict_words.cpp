@@ -8,10 +8,10 @@
 
 #include "core/contracts/health_total.h"
 #include "core/scenario/amount_text.h"
-#include "core/search/assessment.h"
 #include "core/search/certificates.h"
-#include "core/search/command_words.h"
 #include "core/text/plain_text.h"
+#include "core/timeline/assessment.h"
+#include "core/timeline/command_words.h"
 #include "core/timeline/health_report.h"
 #include "core/timeline/idle_slowdown.h"
 

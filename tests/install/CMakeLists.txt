@@ -11,3 +11,6 @@ else()
 endif()
 add_executable(example main.cpp)
 target_link_libraries(example PRIVATE netsplit::core)
+# Only the engine and one family.
+add_executable(one_family one_family.cpp)
+netsplit_link_families(one_family raft)

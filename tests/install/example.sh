@@ -12,3 +12,10 @@ timeout 60 build/example | tee said
 grep -q "ben caught the ball 500 times" said
 grep -q "the store got [1-9]" said
 grep -q "Election Safety holds" said
+
+timeout 60 build/one_family >said
+grep -q "Election Safety holds" said
+grep -q "refused: .*role" said
+nm -C build/one_family >symbols
+grep -q "netsplit::raft::family" symbols
+if grep -m 3 -E "netsplit::(kafka|kubernetes|promql)::|JS_NewRuntime" symbols; then exit 1; fi

@@ -5,7 +5,7 @@
 #include <set>
 
 #include "core/mesh/analysis_rules.h"
-#include "core/protocols/family.h"
+#include "core/protocols/family_tools.h"
 #include "core/protocols/parts/advice/rule.h"
 #include "core/scenario/reference.h"
 #include "core/search/cure/infrastructure.h"
@@ -49,7 +49,7 @@ TEST_CASE("the manual lists every rule", "[reference]") {
       "A finding about [Kafka](../check/kafka.md) has the name of the setting that it blames.\n";
   page.add_table("Any system", search::infrastructure_rules());
   for (const Family* family : families())
-    if (family->rules) page.add_table(name_of(*family), family->rules());
+    if (tools_of(*family).rules) page.add_table(name_of(*family), tools_of(*family).rules());
   page.text += "\n## mesh analyze\n\n| rule | what it finds |\n| --- | --- |\n";
   for (const mesh::AnalysisRule& rule : mesh::kAnalysisRules)
     page.text += fmt::format("| {} | {} |\n", page.anchored(rule.id), rule.finds);

@@ -3,7 +3,7 @@
 #include <catch2/catch_test_macros.hpp>
 #include <set>
 
-#include "core/protocols/family.h"
+#include "core/protocols/family_tools.h"
 #include "core/search/cure/candidates.h"
 #include "core/search/why/why.h"
 #include "tests/protocols/kubernetes/your_files.h"
@@ -14,7 +14,7 @@ namespace netsplit::rules_test {
 TEST_CASE("each rule has words, and an id that is unique in its family", "[advice]") {
   for (const Family* family : families()) {
     std::set<std::string_view> ids;
-    for (const advice::Rule* rule : family->rules ? family->rules() : advice::RuleTable()) {
+    for (const advice::Rule* rule : tools_of(*family).rules ? tools_of(*family).rules() : advice::RuleTable()) {
       INFO(name_of(*family) << ": " << rule->id);
       CHECK(ids.insert(rule->id).second);
       CHECK(rule->id.find_first_not_of("abcdefghijklmnopqrstuvwxyz.-") == std::string_view::npos);

@@ -10,10 +10,10 @@
 
 #include "core/cli/output.h"
 #include "core/cli/stop.h"
-#include "core/search/command_words.h"
 #include "core/text/json_edit.h"
 #include "core/text/plain_text.h"
 #include "core/text/words.h"
+#include "core/timeline/command_words.h"
 #include "core/timeline/recorder.h"
 
 namespace netsplit::cli {

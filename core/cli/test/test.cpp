@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/code_permission.h"
 #include "core/cli/output.h"
 #include "core/cli/output_file.h"
 #include "core/cli/program.h"
@@ -208,7 +209,7 @@ int test_and_report(const TestRequest& request) {
   if (request.binary.empty() && !request.arguments.empty())
     refuse("", fmt::format("found the argument {}, expected only options; a script takes no arguments",
                            in_quotes(request.arguments.front())));
-  script::allow_code();
+  allow_code();
   const std::string text = test_text(request);
   const std::string out = request.out.empty() && request.script.empty() ? kDefaultRunFile : request.out;
   if (!out.empty()) check_run_file(out);

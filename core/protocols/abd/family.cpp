@@ -7,7 +7,6 @@
 #include "core/protocols/abd/pending_requests.h"
 #include "core/protocols/abd/server.h"
 #include "core/protocols/family.h"
-#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/parts/quorum_probe.h"
 
 namespace netsplit::abd {
@@ -52,8 +51,7 @@ const Family& family() {
                                   .notes = kNotes,
                                   .terms = kTerms,
                                   .contenders = [] { return std::span<const Contender>(kContenders); },
-                                  .health_probe = &health_probe,
-                                  .rules = &rule_table};
+                                  .health_probe = &health_probe};
   return kFamily;
 }
 

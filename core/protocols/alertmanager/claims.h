@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/base/label.h"
-#include "core/protocols/parts/alerting.h"
+#include "core/protocols/parts/monitoring/alerting.h"
 #include "core/sim/monitor.h"
 
 namespace netsplit::alertmanager {

@@ -10,7 +10,6 @@
 #include "core/protocols/alertmanager/server.h"
 #include "core/protocols/alertmanager/setup.h"
 #include "core/protocols/family.h"
-#include "core/protocols/parts/advice/family_tables.h"
 
 namespace netsplit::alertmanager {
 namespace {
@@ -82,7 +81,7 @@ constexpr std::array kParts{
 };
 constexpr DrawingTable kDrawing{.parts = kParts};
 
-constexpr std::array kImporters{&kConfigImporter};
+constexpr std::array kFileOptions{&kConfigFileOption};
 
 constexpr std::array kSynonyms{
     RoleSynonyms{kServerRole, "alertmanager alerting"},
@@ -101,10 +100,9 @@ const Family& family() {
       .terms = kTerms,
       .drawing = &kDrawing,
       .synonyms = kSynonyms,
-      .importers = kImporters,
+      .file_options = kFileOptions,
       .complete_roles = &complete_servers,
       .health_probe = &health_probe,
-      .rules = &rule_table,
       .transport = Transport::tcp};
   return kFamily;
 }

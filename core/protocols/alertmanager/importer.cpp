@@ -12,7 +12,7 @@
 #include "core/protocols/alertmanager/config_file.h"
 #include "core/protocols/alertmanager/integration_check.h"
 #include "core/protocols/alertmanager/server.h"
-#include "core/protocols/parts/monitoring_import.h"
+#include "core/protocols/parts/monitoring/monitoring_import.h"
 #include "core/protocols/parts/written_config.h"
 #include "core/text/credentials.h"
 #include "core/text/document.h"
@@ -185,10 +185,16 @@ IgnoredInput ignored_in_configs(std::string_view scenario, std::span<const Role>
 
 }  // namespace
 
-constinit const Importer kConfigImporter{
+constexpr FileOption kConfigFileOption{
     .name = kFileOption,
+    .form = FileOption::Form::documents,
+    .ignored = &ignored_in_configs,
+};
+
+constinit const Importer kConfigImporter{
+    .name = kConfigFileOption.name,
     .help = "alertmanager.yml: routes, receivers and inhibit rules, without addresses and keys",
-    .form = Importer::Form::documents,
+    .option = &kConfigFileOption,
     .scenario = "services/store_outage",
     .needs = "nodes",
     .recognise = &recognise_config,
@@ -197,7 +203,6 @@ constinit const Importer kConfigImporter{
           return std::holds_alternative<JsonTree>(JsonTree::parse(scenario)) && json_size(scenario, "/nodes") > 0;
         },
     .add = &add_config_files,
-    .ignored = &ignored_in_configs,
     .title = told_as("A new run with your Alertmanager configuration"),
     .title_unchanged = told_as("This configuration does not change the run"),
     .ignored_heading = told_as("Without effect in alertmanager.yml"),

@@ -4,7 +4,7 @@
 #include <array>
 
 #include "core/protocols/alertmanager/events.h"
-#include "core/protocols/monitoring.h"
+#include "core/protocols/parts/monitoring/monitoring.h"
 
 namespace netsplit::alertmanager {
 namespace {

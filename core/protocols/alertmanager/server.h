@@ -7,7 +7,7 @@
 
 #include "core/protocols/alertmanager/group.h"
 #include "core/protocols/alertmanager/server_config.h"
-#include "core/protocols/parts/alerting.h"
+#include "core/protocols/parts/monitoring/alerting.h"
 
 // Prometheus' Alertmanager: it sorts alerts into groups, and flushes each group after group_wait and then every group_interval. A
 // flush drops muted alerts, waits for the peers ahead, looks in the notification log, sends, and writes the log. Peers gossip that

@@ -13,7 +13,6 @@
 #include "core/protocols/aurora/mutations.h"
 #include "core/protocols/aurora/problems.h"
 #include "core/protocols/aurora/storage.h"
-#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/parts/sql/engine_resources.h"
 
 namespace netsplit::aurora {
@@ -111,7 +110,6 @@ const Family& family() {
                                   .complete_roles = &complete_instances,
                                   .health_probe = &health_probe,
                                   .exhibits = &add_exhibits,
-                                  .rules = &rule_table,
                                   .transport = Transport::tcp};
   return kFamily;
 }

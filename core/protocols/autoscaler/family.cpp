@@ -7,7 +7,6 @@
 #include "core/protocols/autoscaler/mutations.h"
 #include "core/protocols/autoscaler/problems.h"
 #include "core/protocols/family.h"
-#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/parts/process_hooks.h"
 
 namespace netsplit::autoscaler {
@@ -42,7 +41,6 @@ const Family& family() {
                                   .drawing = &kDrawing,
                                   .complete_roles = &find_balancers,
                                   .health_probe = &health_probe,
-                                  .rules = &rule_table,
                                   .transport = Transport::tcp};
   return kFamily;
 }

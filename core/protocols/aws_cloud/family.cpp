@@ -1,5 +1,6 @@
 // All that the rest of the program knows of this family.
 #include "core/protocols/family.h"
+#include "core/protocols/aws_cloud/read_cloud.h"
 
 #include <array>
 
@@ -8,7 +9,6 @@
 #include "core/protocols/aws_cloud/mutations.h"
 #include "core/protocols/aws_cloud/organization.h"
 #include "core/protocols/aws_cloud/services.h"
-#include "core/protocols/parts/advice/family_tables.h"
 
 namespace netsplit::aws_cloud {
 namespace {
@@ -26,7 +26,8 @@ constexpr std::array kRoles{
               .draft = &make_draft<Organization>,
               .requests = kOrganizationRequests,
               .mutations = kMutations,
-              .monitors = &CloudMonitor::monitors},
+              .monitors = &CloudMonitor::monitors,
+              .implied_zones = &implied_zones},
     RoleEntry{.name = "aws.nat_gateway",
               .doc = "Lets private subnets call the internet. It lives in one zone.",
               .glyph = "gateway",
@@ -71,7 +72,7 @@ constexpr std::array kSynonyms{
     RoleSynonyms{"aws.nat_gateway", "nat"},
 };
 
-constexpr std::array kImporters{&kIamImporter};
+constexpr std::array kFileOptions{&kIamFileOption};
 
 }  // namespace
 
@@ -84,10 +85,9 @@ const Family& family() {
                                   .notes = kNotes,
                                   .terms = kTerms,
                                   .synonyms = kSynonyms,
-                                  .importers = kImporters,
+                                  .file_options = kFileOptions,
                                   .complete_roles = &complete_cloud,
                                   .health_probe = &health_probe,
-                                  .rules = &rule_table,
                                   .transport = Transport::tcp};
   return kFamily;
 }

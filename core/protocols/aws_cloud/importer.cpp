@@ -89,17 +89,22 @@ std::string path_of_organization(std::string_view scenario) {
   return {};
 }
 
-constinit const Importer kIamImporter{
+constexpr FileOption kIamFileOption{
     .name = "aws",
+    .form = FileOption::Form::documents,
+    .ignored = &ignored_in_cloud,
+};
+
+constinit const Importer kIamImporter{
+    .name = kIamFileOption.name,
     .help = "IAM policies, account details or an organization in JSON",
-    .form = Importer::Form::documents,
+    .option = &kIamFileOption,
     .scenario = "aws/tree",
     .needs = "a node with the role aws.organization",
     // Such a file alone makes no run. It is a matter for `netsplit aws may`.
     .recognise = [](std::string_view) { return Importer::Match::no; },
     .accepts = [](std::string_view scenario) { return !path_of_organization(scenario).empty(); },
     .add = &add_iam_files,
-    .ignored = &ignored_in_cloud,
     .title = told_as("A new run with your policies"),
     .title_unchanged = told_as("None of these policies changes the run"),
     .ignored_heading = told_as("Without effect in the policies"),

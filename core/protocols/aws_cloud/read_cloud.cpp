@@ -12,7 +12,6 @@
 #include "core/protocols/aws_cloud/services.h"
 #include "core/protocols/aws_cloud/setup.h"
 #include "core/protocols/catalog.h"
-#include "core/protocols/implied_zones.h"
 #include "core/text/plain_text.h"
 #include "core/text/refusal.h"
 #include "core/text/words.h"
@@ -419,18 +418,12 @@ Cloud read_cloud(const OrganizationConfig& config, NodeId organization, std::spa
   return CloudBuilder(config, roles, hosts).build(organization);
 }
 
-}  // namespace netsplit::aws_cloud
-
-namespace netsplit {
-
-bool implies_zones(std::string_view role_name) { return role_name == "aws.organization"; }
-
 std::vector<ImpliedZone> implied_zones(const Role& role, std::span<const HostSpec> hosts) {
-  const aws_cloud::OrganizationConfig& config = role.as<aws_cloud::Organization>()->config;
+  const OrganizationConfig& config = role.as<Organization>()->config;
   std::vector<ImpliedZone> implied;
-  for (const aws_cloud::ResourceConfig& resource : config.resources) {
+  for (const ResourceConfig& resource : config.resources) {
     if (aws::kind_of(resource.type).scope == aws::Scope::zonal) continue;
-    const std::set<std::string> zones = aws_cloud::zones_of(config, resource);
+    const std::set<std::string> zones = zones_of(config, resource);
     for (const NodeId node : resource.nodes)
       for (const std::string& zone : zones)
         if (hosts[index_of(node)].zone.empty()) implied.push_back({zone, zones.size() == 1 ? node : kNobody});
@@ -438,4 +431,4 @@ std::vector<ImpliedZone> implied_zones(const Role& role, std::span<const HostSpe
   return implied;
 }
 
-}  // namespace netsplit
+}  // namespace netsplit::aws_cloud

@@ -59,7 +59,8 @@ std::string bill_of(const Setup& setup, const World& world) {
 CloudReader cloud_reader() {
   return {.cloud = [](const World& world) { return setup_of(world).cloud; },
           .state = &state_of,
-          .switch_statement = &switch_statement};
+          .switch_statement = &switch_statement,
+          .account_name = &aws::account_name};
 }
 
 }  // namespace netsplit::aws_cloud

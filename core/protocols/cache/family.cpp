@@ -10,7 +10,6 @@
 #include "core/protocols/cache/server.h"
 #include "core/protocols/cache/setup.h"
 #include "core/protocols/family.h"
-#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/parts/process_hooks.h"
 
 namespace netsplit::cache {
@@ -68,7 +67,6 @@ const Family& family() {
                                   .health_probe = &health_probe,
                                   .drivers = kDrivers,
                                   .exporters = kExporters,
-                                  .rules = &rule_table,
                                   .transport = Transport::tcp};
   return kFamily;
 }

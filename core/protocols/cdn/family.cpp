@@ -13,7 +13,6 @@
 #include "core/protocols/cdn/reader.h"
 #include "core/protocols/cdn/resources.h"
 #include "core/protocols/family.h"
-#include "core/protocols/parts/advice/family_tables.h"
 
 namespace netsplit::cdn {
 namespace {
@@ -90,7 +89,6 @@ const Family& family() {
                                   .synonyms = kSynonyms,
                                   .health_probe = &health_probe,
                                   .exhibits = &add_exhibits,
-                                  .rules = &rule_table,
                                   .transport = Transport::tcp};
   return kFamily;
 }

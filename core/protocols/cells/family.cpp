@@ -7,7 +7,6 @@
 #include "core/protocols/cells/mutations.h"
 #include "core/protocols/cells/problems.h"
 #include "core/protocols/family.h"
-#include "core/protocols/parts/advice/family_tables.h"
 
 namespace netsplit::cells {
 namespace {
@@ -71,7 +70,6 @@ const Family& family() {
       .terms = kTerms,
       .health_probe = &health_probe,
       .exhibits = &add_exhibits,
-      .rules = &rule_table,
       .transport = Transport::tcp};
   return kFamily;
 }

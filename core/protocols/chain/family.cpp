@@ -9,7 +9,6 @@
 #include "core/protocols/chain/problems.h"
 #include "core/protocols/chain/server.h"
 #include "core/protocols/family.h"
-#include "core/protocols/parts/advice/family_tables.h"
 
 namespace netsplit::chain {
 namespace {
@@ -70,8 +69,7 @@ const Family& family() {
                                   .roles = kRoles,
                                   .notes = kNotes,
                                   .terms = kTerms,
-                                  .contenders = [] { return std::span<const Contender>(kContenders); },
-                                  .rules = &rule_table};
+                                  .contenders = [] { return std::span<const Contender>(kContenders); }};
   return kFamily;
 }
 

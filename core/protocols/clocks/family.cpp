@@ -13,7 +13,6 @@
 #include "core/protocols/clocks/time_store_claims.h"
 #include "core/protocols/clocks/time_user.h"
 #include "core/protocols/family.h"
-#include "core/protocols/parts/advice/family_tables.h"
 
 namespace netsplit::clocks {
 namespace {
@@ -88,8 +87,7 @@ const Family& family() {
                                       "hybrid clocks, or as in Spanner",
                                   .roles = kRoles,
                                   .terms = kTerms,
-                                  .exhibits = &add_exhibits,
-                                  .rules = &rule_table};
+                                  .exhibits = &add_exhibits};
   return kFamily;
 }
 

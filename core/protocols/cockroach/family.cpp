@@ -11,7 +11,6 @@
 #include "core/protocols/cockroach/range_claims.h"
 #include "core/protocols/cockroach/txn_claims.h"
 #include "core/protocols/family.h"
-#include "core/protocols/parts/advice/family_tables.h"
 
 namespace netsplit::cockroach {
 namespace {
@@ -113,7 +112,6 @@ const Family& family() {
       .synonyms = kSynonyms,
       .health_probe = &health_probe,
       .exhibits = &add_exhibits,
-      .rules = &rule_table,
       .transport = Transport::tcp};
   return kFamily;
 }

@@ -7,7 +7,6 @@
 #include "core/protocols/crdt/problems.h"
 #include "core/protocols/crdt/replica.h"
 #include "core/protocols/family.h"
-#include "core/protocols/parts/advice/family_tables.h"
 
 namespace netsplit::crdt {
 namespace {
@@ -50,8 +49,7 @@ const Family& family() {
                                       "counters, registers, sets, maps and texts that several people edit at once, and "
                                       "the obvious versions that count twice",
                                   .roles = kRoles,
-                                  .terms = kTerms,
-                                  .rules = &rule_table};
+                                  .terms = kTerms};
   return kFamily;
 }
 

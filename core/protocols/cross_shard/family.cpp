@@ -6,7 +6,6 @@
 #include "core/protocols/cross_shard/health.h"
 #include "core/protocols/cross_shard/mutations.h"
 #include "core/protocols/family.h"
-#include "core/protocols/parts/advice/family_tables.h"
 
 namespace netsplit::cross_shard {
 namespace {
@@ -51,8 +50,7 @@ const Family& family() {
                                   .roles = kRoles,
                                   .notes = kNotes,
                                   .terms = kTerms,
-                                  .health_probe = &health_probe,
-                                  .rules = &rule_table};
+                                  .health_probe = &health_probe};
   return kFamily;
 }
 

@@ -12,7 +12,6 @@
 #include "core/protocols/database/metrics.h"
 #include "core/protocols/database/pool/pool.h"
 #include "core/protocols/family.h"
-#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/parts/process_hooks.h"
 
 namespace netsplit::database {
@@ -87,7 +86,6 @@ const Family& family() {
                                   .drivers = kDrivers,
                                   .exporters = kExporters,
                                   .exhibits = &add_exhibits,
-                                  .rules = &rule_table,
                                   .transport = Transport::tcp};
   return kFamily;
 }

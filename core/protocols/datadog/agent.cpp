@@ -6,7 +6,7 @@
 #include "core/protocols/datadog/client.h"
 #include "core/protocols/datadog/events.h"
 #include "core/protocols/datadog/mutations.h"
-#include "core/protocols/monitoring.h"
+#include "core/protocols/parts/monitoring/monitoring.h"
 
 namespace netsplit::datadog {
 namespace {

@@ -7,7 +7,7 @@
 #include <cmath>
 
 #include "core/protocols/datadog/backend.h"
-#include "core/protocols/parts/alerting.h"
+#include "core/protocols/parts/monitoring/alerting.h"
 #include "core/sim/emitted.h"
 
 namespace netsplit::datadog {

@@ -9,7 +9,6 @@
 #include "core/protocols/datadog/claims.h"
 #include "core/protocols/datadog/health.h"
 #include "core/protocols/datadog/mutations.h"
-#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/parts/process_hooks.h"
 
 namespace netsplit::datadog {
@@ -75,7 +74,6 @@ const Family& family() {
       .synonyms = kSynonyms,
       .health_probe = &health_probe,
       .metrics_store = &kMetricsStore,
-      .rules = &rule_table,
       .transport = Transport::tcp};
   return kFamily;
 }

@@ -5,7 +5,7 @@
 
 #include "core/base/append_log.h"
 #include "core/protocols/datadog/messages.h"
-#include "core/protocols/monitoring.h"
+#include "core/protocols/parts/monitoring/monitoring.h"
 
 namespace netsplit::datadog {
 

@@ -6,7 +6,6 @@
 #include "core/protocols/dns/pending_requests.h"
 #include "core/protocols/dns/problems.h"
 #include "core/protocols/family.h"
-#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/parts/process_hooks.h"
 
 namespace netsplit::dns {
@@ -50,7 +49,6 @@ const Family& family() {
                                   .roles = kRoles,
                                   .synonyms = kSynonyms,
                                   .health_probe = &health_probe,
-                                  .rules = &rule_table,
                                   .transport = Transport::udp};
   return kFamily;
 }

@@ -10,7 +10,6 @@
 #include "core/protocols/dynamo/server.h"
 #include "core/protocols/dynamo/shopper.h"
 #include "core/protocols/family.h"
-#include "core/protocols/parts/advice/family_tables.h"
 
 namespace netsplit::dynamo {
 namespace {
@@ -92,8 +91,7 @@ const Family& family() {
       .terms = kTerms,
       .contenders = [] { return std::span<const Contender>(kContenders); },
       .synonyms = kSynonyms,
-      .health_probe = &health_probe,
-      .rules = &rule_table};
+      .health_probe = &health_probe};
   return kFamily;
 }
 

@@ -9,7 +9,6 @@
 #include "core/protocols/epaxos/problems.h"
 #include "core/protocols/epaxos/server.h"
 #include "core/protocols/family.h"
-#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/parts/quorum_probe.h"
 
 namespace netsplit::epaxos {
@@ -87,8 +86,7 @@ const Family& family() {
                                   .notes = kNotes,
                                   .terms = kTerms,
                                   .contenders = [] { return std::span<const Contender>(kContenders); },
-                                  .health_probe = &health_probe,
-                                  .rules = &rule_table};
+                                  .health_probe = &health_probe};
   return kFamily;
 }
 

@@ -9,7 +9,6 @@
 #include "core/protocols/hotstuff/pending_requests.h"
 #include "core/protocols/hotstuff/problems.h"
 #include "core/protocols/hotstuff/server.h"
-#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/parts/library.h"
 #include "core/protocols/parts/quorum_probe.h"
 
@@ -101,8 +100,7 @@ const Family& family() {
                                   .notes = kNotes,
                                   .terms = kTerms,
                                   .contenders = [] { return std::span<const Contender>(kContenders); },
-                                  .health_probe = &health_probe,
-                                  .rules = &rule_table};
+                                  .health_probe = &health_probe};
   return kFamily;
 }
 

@@ -9,7 +9,6 @@
 #include "core/protocols/kafka/clients/shop.h"
 #include "core/protocols/kafka/controller.h"
 #include "core/protocols/kafka/drawing.h"
-#include "core/protocols/kafka/drill/drill.h"
 #include "core/protocols/kafka/groups/share_consumer.h"
 #include "core/protocols/kafka/groups/share_monitor.h"
 #include "core/protocols/kafka/health/probe.h"
@@ -19,7 +18,6 @@
 #include "core/protocols/kafka/problems.h"
 #include "core/protocols/kafka/properties/importer.h"
 #include "core/protocols/kafka/watchers.h"
-#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/parts/process_hooks.h"
 #include "core/protocols/parts/service/binding.h"
 #include "core/protocols/parts/service/resources.h"
@@ -222,7 +220,7 @@ constexpr std::array kTerms{
                  told_as("Kafka's form of Raft, by which its controllers agree on brokers, topics and leaders.")},
 };
 
-constexpr std::array kImporters{&kPropertiesImporter};
+constexpr std::array kFileOptions{&kPropertiesFileOption};
 constexpr std::array kDrivers{&kProducerDriverKind};
 
 constexpr std::array kSynonyms{
@@ -248,13 +246,11 @@ const Family& family() {
       .terms = kTerms,
       .drawing = &kDrawing,
       .synonyms = kSynonyms,
-      .importers = kImporters,
+      .file_options = kFileOptions,
       .complete_roles = &bind_consumers,
       .health_probe = &make_health_probe,
       .drivers = kDrivers,
       .exporters = kExporters,
-      .drill = &kKafkaDrill,
-      .rules = &rule_table,
       .transport = Transport::tcp};
   return kFamily;
 }

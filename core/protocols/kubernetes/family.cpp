@@ -6,7 +6,6 @@
 #include "core/protocols/kubernetes/api_server/api_server.h"
 #include "core/protocols/kubernetes/cluster_autoscaler/cluster_autoscaler.h"
 #include "core/protocols/kubernetes/controllers/controller_manager.h"
-#include "core/protocols/kubernetes/drill/drill.h"
 #include "core/protocols/kubernetes/etcd/exhibit.h"
 #include "core/protocols/kubernetes/health/probe.h"
 #include "core/protocols/kubernetes/kubectl/console.h"
@@ -22,7 +21,6 @@
 #include "core/protocols/kubernetes/node/worker_node.h"
 #include "core/protocols/kubernetes/problems.h"
 #include "core/protocols/kubernetes/scheduler/scheduler.h"
-#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/parts/service/workflow_view.h"
 #include "core/protocols/parts/tagged_metrics.h"
 
@@ -195,7 +193,7 @@ constexpr std::array kTerms{
     GlossaryTerm{"admission webhook", told_as("A service that the API server asks before it stores an object.")},
 };
 
-constexpr std::array kImporters{&kManifestImporter};
+constexpr std::array kFileOptions{&kManifestFileOption};
 
 /// A component whose only metric is `up`.
 template <class R>
@@ -220,14 +218,12 @@ const Family& family() {
                                   .roles = kRoles,
                                   .notes = kNotes,
                                   .terms = kTerms,
-                                  .importers = kImporters,
+                                  .file_options = kFileOptions,
                                   .complete_roles = &complete_roles,
                                   .console = &kConsole,
                                   .health_probe = &make_health_probe,
                                   .exporters = kExporters,
-                                  .drill = &drills::kDrill,
                                   .exhibits = &add_exhibits,
-                                  .rules = &rule_table,
                                   .transport = Transport::tcp};
   return kFamily;
 }

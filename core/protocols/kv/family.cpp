@@ -12,7 +12,6 @@
 #include "core/protocols/kv/transactor.h"
 #include "core/protocols/kv/transactor_claims.h"
 #include "core/protocols/kv/update_probe.h"
-#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/parts/hidden_outage.h"
 #include "core/protocols/parts/loss_episode.h"
 #include "core/protocols/parts/process_hooks.h"
@@ -112,8 +111,7 @@ const Family& family() {
                                   .terms = kTerms,
                                   .drawing = &kDrawing,
                                   .default_client = "kv.client",
-                                  .health_probe = &health_probe,
-                                  .rules = &rule_table};
+                                  .health_probe = &health_probe};
   return kFamily;
 }
 

@@ -9,7 +9,6 @@
 #include "core/protocols/lock/mutations.h"
 #include "core/protocols/lock/pending_requests.h"
 #include "core/protocols/lock/problems.h"
-#include "core/protocols/parts/advice/family_tables.h"
 
 namespace netsplit::lock {
 namespace {
@@ -66,8 +65,7 @@ const Family& family() {
       .terms = kTerms,
       .drawing = &kDrawing,
       .health_probe = &health_probe,
-      .drivers = kDrivers,
-      .rules = &rule_table};
+      .drivers = kDrivers};
   return kFamily;
 }
 

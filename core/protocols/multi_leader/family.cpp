@@ -6,7 +6,6 @@
 #include "core/protocols/multi_leader/claims.h"
 #include "core/protocols/multi_leader/mutations.h"
 #include "core/protocols/multi_leader/pending_requests.h"
-#include "core/protocols/parts/advice/family_tables.h"
 
 namespace netsplit::multi_leader {
 namespace {
@@ -37,8 +36,7 @@ const Family& family() {
       .title = "multi-leader",
       .about = "a ring, a star or all to all: conflicting writes, and who loses when the last writer wins",
       .roles = kRoles,
-      .terms = kTerms,
-      .rules = &rule_table};
+      .terms = kTerms};
   return kFamily;
 }
 

@@ -7,6 +7,7 @@
 #include "core/protocols/own_code/node.h"
 #include "core/protocols/own_code/progress.h"
 #include "core/protocols/own_code/raft/judge.h"
+#include "core/protocols/own_code/runner.h"
 #include "core/protocols/own_code/services.h"
 
 namespace netsplit::own_code {
@@ -36,13 +37,16 @@ constexpr std::array kTerms{
     term_of(kValidReads),     term_of(kProgress),      term_of(kMajorityVotes),   term_of(kElectionRestriction),
     term_of(kSafeCommits),    term_of(kGrowingTerms),  term_of(kTrueReports),     term_of(kNoStaleAnswers)};
 
+constexpr ProgramRunner kRunner{&install, &check_recording_version, &has_reported_logs, &variables_of, &members_of};
+
 }  // namespace
 
 const Family& family() {
   static constexpr Family kFamily{.title = "your own code",
                                   .about = "a protocol that you write, with clients, faults and checkers around it",
                                   .roles = kRoles,
-                                  .terms = kTerms};
+                                  .terms = kTerms,
+                                  .program_runner = &kRunner};
   return kFamily;
 }
 

@@ -20,14 +20,14 @@
 #include "core/protocols/own_code/progress.h"
 #include "core/protocols/own_code/raft/judge.h"
 #include "core/protocols/own_code/recording.h"
+#include "core/protocols/own_code/runner.h"
 #include "core/protocols/own_code/services.h"
 #include "core/text/json_text.h"
 #include "core/text/plain_text.h"
 #include "core/text/refusal.h"
 #include "core/text/words.h"
 
-namespace netsplit {
-namespace own_code {
+namespace netsplit::own_code {
 namespace {
 
 constexpr std::size_t kMostNodes = 100;
@@ -218,6 +218,8 @@ void watch_workload(WorldSpec& spec, Cluster& cluster, const WorkloadConfig& con
   spec.monitors.push_back(Monitor::of(EventMonitor(std::move(claims))));
 }
 
+}  // namespace
+
 void install(WorldSpec& spec, const OwnProgram* program, Time drawn_until, Time until) {
   const auto cluster = std::make_shared<Cluster>(find_cluster(spec));
   if (!program && cluster->nodes.empty() && cluster->clients == kNobody) return;
@@ -247,11 +249,4 @@ void install(WorldSpec& spec, const OwnProgram* program, Time drawn_until, Time 
   spec.roles[index_of(cluster->clients)] = Role::of(Clients{.config = std::move(config)});
 }
 
-}  // namespace
-}  // namespace own_code
-
-void install_program(WorldSpec& spec, const OwnProgram* program, Time drawn_until, Time until) {
-  own_code::install(spec, program, drawn_until, until);
-}
-
-}  // namespace netsplit
+}  // namespace netsplit::own_code

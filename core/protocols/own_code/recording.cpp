@@ -10,6 +10,7 @@
 #include <string>
 #include <utility>
 
+#include "core/protocols/own_code/runner.h"
 #include "core/text/packing.h"
 #include "core/text/refusal.h"
 #include "core/text/words.h"
@@ -19,7 +20,7 @@ namespace {
 constexpr std::int64_t kRecordingVersion = 1;
 }
 
-void refuse_newer_recording(std::string_view packed, const std::string& path) {
+void own_code::check_recording_version(std::string_view packed, const std::string& path) {
   const std::int64_t version = parse_integer(packed.substr(0, packed.find('.'))).value_or(0);
   if (version > kRecordingVersion)
     refuse(path,

@@ -1,7 +1,7 @@
 #include "core/protocols/own_code/variables.h"
 
 #include "core/protocols/own_code/node.h"
-#include "core/protocols/own_variables.h"
+#include "core/protocols/own_code/runner.h"
 #include "core/text/words.h"
 
 namespace netsplit {
@@ -13,9 +13,14 @@ void own_code::describe_variables(const script::Machine& machine, Describer& d) 
   }
 }
 
-const script::Machine* script_of(const World& world, NodeId id) {
-  const auto* node = world.role(id).as<own_code::ProgramNode>();
-  return node ? &node->machine : nullptr;
+std::span<const script::Variable> own_code::variables_of(const Role& role) {
+  const auto* node = role.as<ProgramNode>();
+  return node ? node->machine.variables() : std::span<const script::Variable>();
+}
+
+script::Members own_code::members_of(const Role& role, std::span<const std::uint32_t> path, std::uint32_t first,
+                                     std::uint32_t end) {
+  return role.as<ProgramNode>()->machine.members(path, first, end);
 }
 
 }  // namespace netsplit

@@ -3,7 +3,6 @@
 
 #include "core/contracts/contender.h"
 #include "core/protocols/family.h"
-#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/paxos_commit/mutations.h"
 #include "core/protocols/paxos_commit/problems.h"
 
@@ -84,8 +83,7 @@ const Family& family() {
       .roles = kRoles,
       .notes = kNotes,
       .terms = kTerms,
-      .contenders = [] { return std::span<const Contender>(kContenders); },
-      .rules = &rule_table};
+      .contenders = [] { return std::span<const Contender>(kContenders); }};
   return kFamily;
 }
 

@@ -2,7 +2,6 @@
 #include <array>
 
 #include "core/protocols/family.h"
-#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/payment/claims.h"
 #include "core/protocols/payment/customer.h"
 #include "core/protocols/payment/health.h"
@@ -71,7 +70,6 @@ const Family& family() {
                                   .roles = kRoles,
                                   .terms = kTerms,
                                   .health_probe = &health_probe,
-                                  .rules = &rule_table,
                                   .transport = Transport::tcp};
   return kFamily;
 }

@@ -4,7 +4,6 @@
 #include "core/contracts/contender.h"
 #include "core/contracts/convergence.h"
 #include "core/protocols/family.h"
-#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/parts/process_hooks.h"
 #include "core/protocols/primary_replica/claims.h"
 #include "core/protocols/primary_replica/health.h"
@@ -112,7 +111,6 @@ const Family& family() {
                                   .synonyms = kSynonyms,
                                   .health_probe = &health_probe,
                                   .exporters = kExporters,
-                                  .rules = &rule_table,
                                   .products = &kProductTable};
   return kFamily;
 }

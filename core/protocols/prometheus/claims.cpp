@@ -6,7 +6,7 @@
 #include <array>
 
 #include "core/promql/format.h"
-#include "core/protocols/parts/alerting.h"
+#include "core/protocols/parts/monitoring/alerting.h"
 #include "core/protocols/prometheus/endpoints.h"
 #include "core/protocols/prometheus/server.h"
 #include "core/sim/emitted.h"

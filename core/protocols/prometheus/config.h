@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/contracts/node_problem.h"
-#include "core/protocols/monitoring.h"
+#include "core/protocols/parts/monitoring/monitoring.h"
 #include "core/protocols/prometheus/metric_names.h"
 #include "core/protocols/prometheus/relabeling.h"
 #include "core/protocols/prometheus/renaming.h"

@@ -5,7 +5,7 @@
 
 #include "core/promql/dashboards/dashboard.h"
 #include "core/protocols/family.h"
-#include "core/protocols/parts/monitoring_import.h"
+#include "core/protocols/parts/monitoring/monitoring_import.h"
 #include "core/protocols/parts/written_config.h"
 #include "core/text/json_text.h"
 #include "core/text/plain_text.h"
@@ -81,10 +81,16 @@ IgnoredInput ignored_in_dashboards(std::string_view, std::span<const Role> roles
 
 }  // namespace
 
-constinit const Importer kDashboardImporter{
+constexpr FileOption kDashboardFileOption{
     .name = "dashboard",
+    .form = FileOption::Form::documents,
+    .ignored = &ignored_in_dashboards,
+};
+
+constinit const Importer kDashboardImporter{
+    .name = kDashboardFileOption.name,
     .help = "A Grafana dashboard in JSON; adds monitoring to a scenario that has none",
-    .form = Importer::Form::documents,
+    .option = &kDashboardFileOption,
     .scenario = "services/store_outage",
     .needs = "nodes",
     .recognise =
@@ -93,7 +99,6 @@ constinit const Importer kDashboardImporter{
         },
     .accepts = [](std::string_view) { return true; },
     .add = &add_dashboard_files,
-    .ignored = &ignored_in_dashboards,
     .title = told_as("A new run with your dashboard"),
     .title_unchanged = told_as("Nothing in this dashboard can be drawn"),
     .ignored_heading = told_as("Not drawn in the dashboard"),

@@ -2,7 +2,6 @@
 #include <array>
 
 #include "core/protocols/family.h"
-#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/parts/process_hooks.h"
 #include "core/protocols/prometheus/claims.h"
 #include "core/protocols/prometheus/dashboard_importer.h"
@@ -59,7 +58,7 @@ constexpr std::array kSynonyms{
     RoleSynonyms{"prometheus.server", "prometheus monitoring metrics grafana victoriametrics mimir thanos"},
 };
 
-constexpr std::array kImporters{&kRuleImporter, &kDashboardImporter};
+constexpr std::array kFileOptions{&kRuleFileOption, &kDashboardFileOption};
 constexpr std::array kExporters{&kOwnExporter};
 
 }  // namespace
@@ -72,12 +71,11 @@ const Family& family() {
       .notes = kNotes,
       .terms = kTerms,
       .synonyms = kSynonyms,
-      .importers = kImporters,
+      .file_options = kFileOptions,
       .complete_roles = &complete_servers,
       .health_probe = &health_probe,
       .exporters = kExporters,
       .metrics_store = &kMetricsStore,
-      .rules = &rule_table,
       .transport = Transport::tcp};
   return kFamily;
 }

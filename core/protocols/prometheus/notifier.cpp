@@ -4,7 +4,7 @@
 #include <string>
 #include <utility>
 
-#include "core/protocols/parts/alerting.h"
+#include "core/protocols/parts/monitoring/alerting.h"
 #include "core/protocols/prometheus/server.h"
 
 namespace netsplit::prometheus {

@@ -11,8 +11,8 @@
 #include "core/promql/format.h"
 #include "core/promql/rules/file_kind.h"
 #include "core/promql/rules/rule_file.h"
-#include "core/protocols/parts/alerting.h"
-#include "core/protocols/parts/monitoring_import.h"
+#include "core/protocols/parts/monitoring/alerting.h"
+#include "core/protocols/parts/monitoring/monitoring_import.h"
 #include "core/protocols/prometheus/config.h"
 #include "core/protocols/prometheus/scrape_importer.h"
 #include "core/protocols/prometheus/server.h"
@@ -203,19 +203,24 @@ Importer::Match recognise_rules(std::string_view file) {
 
 }  // namespace
 
-constinit const Importer kRuleImporter{
+constexpr FileOption kRuleFileOption{
     .name = "rules",
+    .form = FileOption::Form::documents,
+    .ignored = &jobs_without_targets,
+};
+
+constinit const Importer kRuleImporter{
+    .name = kRuleFileOption.name,
     .help =
         "Prometheus' alerting and recording rules, PrometheusRule objects or prometheus.yml; adds monitoring if there "
         "is none",
-    .form = Importer::Form::documents,
+    .option = &kRuleFileOption,
     .scenario = "services/store_outage",
     .needs = "nodes",
     .recognise = &recognise_rules,
     .accepts = [](std::string_view) { return true; },
     .add = &add_rule_files,
     // Which rules have no effect shows only in a run: the alert report names them.
-    .ignored = &jobs_without_targets,
     .title = told_as("A new run with your rules"),
     .title_unchanged = told_as("None of these rules changes the run"),
     .ignored_heading = told_as("Without effect in the rules"),

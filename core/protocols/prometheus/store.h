@@ -1,6 +1,6 @@
 #pragma once
 #include "core/contracts/metrics.h"
-#include "core/protocols/monitoring.h"
+#include "core/protocols/parts/monitoring/monitoring.h"
 
 namespace netsplit::prometheus {
 

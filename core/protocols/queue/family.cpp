@@ -2,7 +2,6 @@
 #include <array>
 
 #include "core/protocols/family.h"
-#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/parts/process_hooks.h"
 #include "core/protocols/parts/service/binding.h"
 #include "core/protocols/parts/service/workflow_view.h"
@@ -120,7 +119,6 @@ const Family& family() {
       .complete_roles = &bind_consumers,
       .health_probe = &health_probe,
       .exporters = kExporters,
-      .rules = &rule_table,
       .transport = Transport::tcp};
   return kFamily;
 }

@@ -3,7 +3,6 @@
 
 #include "core/contracts/contender.h"
 #include "core/protocols/family.h"
-#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/parts/process_hooks.h"
 #include "core/protocols/parts/quorum_probe.h"
 #include "core/protocols/raft/aims.h"
@@ -208,7 +207,6 @@ const Family& family() {
                                   .synonyms = kSynonyms,
                                   .health_probe = &health_probe,
                                   .exporters = kExporters,
-                                  .rules = &rule_table,
                                   .products = &kProductTable};
   return kFamily;
 }

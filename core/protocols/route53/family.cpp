@@ -2,7 +2,6 @@
 #include <array>
 
 #include "core/protocols/family.h"
-#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/route53/automation.h"
 #include "core/protocols/route53/control_plane.h"
 #include "core/protocols/route53/drawing.h"
@@ -83,8 +82,7 @@ const Family& family() {
       .terms = kTerms,
       .drawing = &kDrawing,
       .complete_roles = &problem_of_regions,
-      .health_probe = &health_probe,
-      .rules = &rule_table};
+      .health_probe = &health_probe};
   return kFamily;
 }
 

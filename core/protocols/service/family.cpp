@@ -2,7 +2,6 @@
 #include <array>
 
 #include "core/protocols/family.h"
-#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/parts/process_hooks.h"
 #include "core/protocols/parts/service/binding.h"
 #include "core/protocols/parts/service/freshness.h"
@@ -141,7 +140,6 @@ const Family& family() {
                                   .synonyms = kSynonyms,
                                   .complete_roles = &bind_services,
                                   .health_probe = &health_probe,
-                                  .rules = &rule_table,
                                   .products = &kProductTable,
                                   .transport = Transport::tcp};
   return kFamily;

@@ -3,7 +3,6 @@
 
 #include <array>
 
-#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/service_mesh/control_plane.h"
 #include "core/protocols/service_mesh/gateway.h"
 #include "core/protocols/service_mesh/health.h"
@@ -74,7 +73,7 @@ constexpr std::array kSynonyms{
     RoleSynonyms{"mesh.gateway", "envoy ingressgateway waypoint"},
 };
 
-constexpr std::array kImporters{&kMeshImporter};
+constexpr std::array kFileOptions{&kMeshFileOption};
 
 }  // namespace
 
@@ -88,11 +87,10 @@ const Family& family() {
                                   .messages = kMessageLooks,
                                   .terms = kTerms,
                                   .synonyms = kSynonyms,
-                                  .importers = kImporters,
+                                  .file_options = kFileOptions,
                                   .complete_roles = &complete_meshes,
                                   .health_probe = &health_probe,
                                   .exporters = kMeshExporters,
-                                  .rules = &rule_table,
                                   .transport = Transport::tcp};
   return kFamily;
 }

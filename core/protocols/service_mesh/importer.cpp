@@ -373,10 +373,16 @@ bool accepts_mesh(std::string_view scenario) {
 
 }  // namespace
 
-constinit const Importer kMeshImporter{
+constexpr FileOption kMeshFileOption{
     .name = "mesh",
+    .form = FileOption::Form::documents,
+    .ignored = &ignored_in_mesh,
+};
+
+constinit const Importer kMeshImporter{
+    .name = kMeshFileOption.name,
     .help = "Objects of Istio, Linkerd or the Gateway API in YAML or JSON",
-    .form = Importer::Form::documents,
+    .option = &kMeshFileOption,
     .scenario = "kubernetes/your_manifests",
     .needs = "services or a cluster",
     // A file with other objects, too, goes to the importer of manifests, which passes it on.
@@ -386,7 +392,6 @@ constinit const Importer kMeshImporter{
         },
     .accepts = &accepts_mesh,
     .add = &add_mesh_files,
-    .ignored = &ignored_in_mesh,
     .title = told_as("A new run with your mesh configuration"),
     .title_unchanged = told_as("None of these objects changes the run"),
     .ignored_heading = told_as("Without effect in the mesh configuration"),

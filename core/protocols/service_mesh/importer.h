@@ -4,5 +4,6 @@
 namespace netsplit::service_mesh {
 
 extern const Importer kMeshImporter;
+extern const FileOption kMeshFileOption;
 
 }  // namespace netsplit::service_mesh

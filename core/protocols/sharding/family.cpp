@@ -2,7 +2,6 @@
 #include <array>
 
 #include "core/protocols/family.h"
-#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/sharding/balancer.h"
 #include "core/protocols/sharding/claims.h"
 #include "core/protocols/sharding/mutations.h"
@@ -102,8 +101,7 @@ const Family& family() {
                                       "maps, hot ranges and hot keys, searches in all shards",
                                   .roles = kRoles,
                                   .notes = kNotes,
-                                  .terms = kTerms,
-                                  .rules = &rule_table};
+                                  .terms = kTerms};
   return kFamily;
 }
 

@@ -2,7 +2,6 @@
 #include <array>
 
 #include "core/protocols/family.h"
-#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/snapshot/claims.h"
 #include "core/protocols/snapshot/mutations.h"
 
@@ -47,8 +46,7 @@ const Family& family() {
                                       "clocks, which lose and invent some",
                                   .roles = kRoles,
                                   .notes = kNotes,
-                                  .terms = kTerms,
-                                  .rules = &rule_table};
+                                  .terms = kTerms};
   return kFamily;
 }
 

@@ -3,7 +3,6 @@
 
 #include "core/contracts/contender.h"
 #include "core/protocols/family.h"
-#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/spanner/claims.h"
 #include "core/protocols/spanner/exhibit.h"
 #include "core/protocols/spanner/health.h"
@@ -88,7 +87,6 @@ const Family& family() {
       .contenders = [] { return std::span<const Contender>(kContenders); },
       .health_probe = &health_probe,
       .exhibits = &add_exhibits,
-      .rules = &rule_table,
       .transport = Transport::tcp};
   return kFamily;
 }

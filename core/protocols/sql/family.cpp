@@ -7,7 +7,6 @@
 
 #include "core/contracts/contender.h"
 #include "core/protocols/family.h"
-#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/parts/process_hooks.h"
 #include "core/protocols/parts/sql/engine_resources.h"
 #include "core/protocols/sql/claims.h"
@@ -167,6 +166,11 @@ std::optional<NodeProblem> complete_servers(std::span<Role> roles, std::span<con
 
 constexpr std::array kExporters{&kPostgresExporter, &kMysqlExporter, &kPostgresRollbacks, &kMysqlReplicaThreads};
 
+const Engine* engine_of_server(const Role& role) {
+  const auto* server = role.as<Server>();
+  return server ? &server->engine : nullptr;
+}
+
 }  // namespace
 
 const Family& family() {
@@ -184,9 +188,9 @@ const Family& family() {
       .complete_roles = &complete_servers,
       .health_probe = &health_probe,
       .exporters = kExporters,
-      .rules = &rule_table,
       .products = &kProductTable,
-      .transport = Transport::tcp};
+      .transport = Transport::tcp,
+      .sql_engine = &engine_of_server};
   return kFamily;
 }
 

@@ -3,7 +3,6 @@
 
 #include "core/contracts/contender.h"
 #include "core/protocols/family.h"
-#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/parts/asked.h"
 #include "core/protocols/three_phase/coordinator.h"
 #include "core/protocols/three_phase/mutations.h"
@@ -101,8 +100,7 @@ const Family& family() {
       .roles = kRoles,
       .notes = kNotes,
       .terms = kTerms,
-      .contenders = [] { return std::span<const Contender>(kContenders); },
-      .rules = &rule_table};
+      .contenders = [] { return std::span<const Contender>(kContenders); }};
   return kFamily;
 }
 

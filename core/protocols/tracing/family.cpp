@@ -3,7 +3,6 @@
 
 #include <array>
 
-#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/parts/process_hooks.h"
 #include "core/protocols/tracing/collector.h"
 #include "core/protocols/tracing/health.h"
@@ -63,7 +62,6 @@ const Family& family() {
                                   .synonyms = kSynonyms,
                                   .complete_roles = &connect_pipeline,
                                   .health_probe = &health_probe,
-                                  .rules = &rule_table,
                                   .transport = Transport::tcp};
   return kFamily;
 }

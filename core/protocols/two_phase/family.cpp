@@ -3,7 +3,6 @@
 
 #include "core/contracts/contender.h"
 #include "core/protocols/family.h"
-#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/two_phase/atomicity.h"
 #include "core/protocols/two_phase/coordinator.h"
 #include "core/protocols/two_phase/health.h"
@@ -93,8 +92,7 @@ const Family& family() {
                                   .roles = kRoles,
                                   .terms = kTerms,
                                   .contenders = [] { return std::span<const Contender>(kContenders); },
-                                  .health_probe = &health_probe,
-                                  .rules = &rule_table};
+                                  .health_probe = &health_probe};
   return kFamily;
 }
 

@@ -4,7 +4,6 @@
 
 #include "core/contracts/contender.h"
 #include "core/protocols/family.h"
-#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/parts/quorum_probe.h"
 #include "core/protocols/view_stamped/claims.h"
 #include "core/protocols/view_stamped/mutations.h"
@@ -89,8 +88,7 @@ const Family& family() {
       .notes = kNotes,
       .terms = kTerms,
       .contenders = [] { return std::span<const Contender>(kContenders); },
-      .health_probe = &health_probe,
-      .rules = &rule_table};
+      .health_probe = &health_probe};
   return kFamily;
 }
 

@@ -3,7 +3,6 @@
 
 #include "core/contracts/contender.h"
 #include "core/protocols/family.h"
-#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/zab/claims.h"
 #include "core/protocols/zab/drawing.h"
 #include "core/protocols/zab/health.h"
@@ -103,8 +102,7 @@ const Family& family() {
       .contenders = [] { return std::span<const Contender>(kContenders); },
       .complete_roles = &find_lock_steps,
       .health_probe = &health_probe,
-      .drivers = kDrivers,
-      .rules = &rule_table};
+      .drivers = kDrivers};
   return kFamily;
 }
 

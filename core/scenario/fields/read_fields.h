@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "core/protocols/file_option.h"
 #include "core/protocols/importer.h"
 #include "core/scenario/fields/directory.h"
 #include "core/scenario/fields/fields.h"

@@ -126,14 +126,14 @@ void node_fields(Fields& f, ScenarioDraft& d) {
 void add_implied_zones(ScenarioDraft& d) {
   std::vector<HostSpec>& hosts = d.scenario.spec.hosts;
   for (std::size_t i = 0; i < d.entries.size(); ++i) {
-    const std::string& role = hosts[d.entries[i].first].role_name;
-    if (!implies_zones(role)) continue;
+    const RoleEntry& role = *find_role(hosts[d.entries[i].first].role_name);
+    if (!role.implied_zones) continue;
     const PendingOptions& pending = d.context.role_options[i];
-    const auto draft = find_role(role)->draft();
+    const auto draft = role.draft();
     ReadContext context{d.context.directory};  // Without `mentions`, since the options are read again.
     read_options(
         pending.json, pending.path, context, [&](Options& o) { draft->options(o); }, AskNobody::may);
-    for (const ImpliedZone& implied : implied_zones(draft->build(), hosts)) {
+    for (const ImpliedZone& implied : role.implied_zones(draft->build(), hosts)) {
       d.context.directory.add_zone(implied.zone, implied.node);
       if (implied.node != kNobody) hosts[index_of(implied.node)].zone = implied.zone;
     }

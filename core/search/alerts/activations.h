@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "core/protocols/monitoring.h"
+#include "core/protocols/parts/monitoring/monitoring.h"
 
 namespace netsplit {
 

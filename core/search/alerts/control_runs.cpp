@@ -6,7 +6,7 @@
 #include <cassert>
 
 #include "core/base/sort_stably.h"
-#include "core/protocols/parts/alerting.h"
+#include "core/protocols/parts/monitoring/alerting.h"
 #include "core/search/alerts/activations.h"
 #include "core/search/alerts/outages.h"
 #include "core/search/trial.h"

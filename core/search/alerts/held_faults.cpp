@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/protocols/parts/alerting.h"
+#include "core/protocols/parts/monitoring/alerting.h"
 #include "core/text/plain_text.h"
 
 namespace netsplit::search {

@@ -7,7 +7,7 @@
 #include <span>
 
 #include "core/base/sort_stably.h"
-#include "core/protocols/monitoring.h"
+#include "core/protocols/parts/monitoring/monitoring.h"
 #include "core/protocols/trace_store.h"
 
 namespace netsplit {

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "core/protocols/monitoring.h"
+#include "core/protocols/parts/monitoring/monitoring.h"
 #include "core/timeline/health.h"
 
 namespace netsplit {

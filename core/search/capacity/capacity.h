@@ -3,8 +3,8 @@
 #include <optional>
 #include <vector>
 
-#include "core/search/assessment.h"
 #include "core/search/capacity/estimate.h"
+#include "core/timeline/assessment.h"
 
 namespace netsplit::capacity {
 

@@ -6,7 +6,7 @@
 #include <string_view>
 #include "core/base/time.h"
 #include "core/promql/format.h"
-#include "core/protocols/monitoring.h"
+#include "core/protocols/parts/monitoring/monitoring.h"
 #include "core/search/drill/lists.h"
 #include "core/search/drill/parts.h"
 #include "core/sim/world.h"

@@ -6,7 +6,7 @@
 #include <map>
 
 #include "core/protocols/family.h"
-#include "core/protocols/monitoring.h"
+#include "core/protocols/parts/monitoring/monitoring.h"
 #include "core/scenario/calls.h"
 #include "core/search/drill/lists.h"
 #include "core/text/json_edit.h"

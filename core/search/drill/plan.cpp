@@ -8,9 +8,9 @@
 #include <fmt/ranges.h>
 #include "core/formats/input_kind.h"
 #include "core/link/source.h"
-#include "core/protocols/family.h"
-#include "core/protocols/monitoring.h"
-#include "core/protocols/parts/alerting.h"
+#include "core/protocols/family_tools.h"
+#include "core/protocols/parts/monitoring/alerting.h"
+#include "core/protocols/parts/monitoring/monitoring.h"
 #include "core/protocols/parts/written_steps.h"
 #include "core/scenario/settings.h"
 #include "core/search/drill/lists.h"
@@ -135,9 +135,10 @@ Expected<DrillSetup> setup_of(const System& system, const Sources& sources, bool
 std::vector<const Drill*> owners_in(const WorldSpec& spec) {
   std::vector<const Drill*> owners;
   for (const Family* family : families())
-    if (family->drill && std::any_of(spec.hosts.begin(), spec.hosts.end(),
-                                     [&](const HostSpec& host) { return family->drill->owns(host.role_name); }))
-      owners.push_back(family->drill);
+    if (const Drill* drill = tools_of(*family).drill;
+        drill && std::any_of(spec.hosts.begin(), spec.hosts.end(),
+                             [&](const HostSpec& host) { return drill->owns(host.role_name); }))
+      owners.push_back(drill);
   return owners;
 }
 
@@ -200,7 +201,8 @@ std::string stray_files(const System& system) {
   std::vector<std::string_view> names;
   for (std::size_t i = 0; i < system.files.size(); ++i) {
     if (is_for_monitoring(system.importers[i])) continue;
-    if (system.importers[i]->form != Importer::Form::documents || contains_any(system.files[i].text, {"containers"}))
+    if (system.importers[i]->option->form != FileOption::Form::documents ||
+        contains_any(system.files[i].text, {"containers"}))
       return {};
     names.push_back(system.files[i].name);
   }
@@ -238,8 +240,8 @@ class SystemPlanner {
     setup.is_partial = setup.is_partial || system_.files.size() < written.size();
     if (!implied.empty()) setup.scenario.assume("one-namespace", {implied});
     for (const Family* family : families())
-      while (!system_.is_given && family->drill && family->drill->repair && !load(setup) &&
-             family->drill->repair(std::get<InputError>(loaded_), setup)) {}
+      if (const Drill* drill = tools_of(*family).drill; !system_.is_given && drill && drill->repair)
+        while (!load(setup) && drill->repair(std::get<InputError>(loaded_), setup)) {}
     if (!load(setup)) return load_error();
     const Scenario whole = *load(setup);
     families_ = owners_in(whole.spec);
@@ -285,8 +287,8 @@ class SystemPlanner {
   std::string deploy_files() {
     for (std::size_t i = 0; i < system_.files.size(); ++i)
       for (const Family* family : families())
-        if (system_.has_manifests_in(i) && family->drill && family->drill->modernise)
-          family->drill->modernise(system_.files[i], plan_.unjudged);
+        if (const Drill* drill = tools_of(*family).drill; system_.has_manifests_in(i) && drill && drill->modernise)
+          drill->modernise(system_.files[i], plan_.unjudged);
     return move_to_namespaces(sources_, system_);
   }
 
@@ -298,13 +300,14 @@ class SystemPlanner {
       const bool is_found = sources_.found_files.contains(file.name);
       if (!is_found && !sources_.sets.contains(file.name)) continue;
       const auto checks_it = [&](const Family* family) {
-        return family->drill && family->drill->error_in && family->importers.front() == system_.importers[i];
+        const FamilyTools& tools = tools_of(*family);
+        return tools.drill && tools.drill->error_in && tools.importers.front() == system_.importers[i];
       };
       const auto family = std::find_if(families().begin(), families().end(), checks_it);
       std::optional<InputError> error;
       if (family == families().end()) {
         if (first.path.starts_with(file.name + ':')) error = first;
-      } else if (const auto own = has_checked_files_ ? std::nullopt : (*family)->drill->error_in(file)) {
+      } else if (const auto own = has_checked_files_ ? std::nullopt : tools_of(**family).drill->error_in(file)) {
         error = in_file(file.name, *own);
         // A file that was only found may be a template or a patch. What a tool has rendered is meant to be applied.
         if (!is_found) plan_.findings.push_back({index_, invalid_object(file.name, *own)});

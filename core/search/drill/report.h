@@ -6,8 +6,8 @@
 
 #include "core/protocols/application.h"
 #include "core/protocols/drill.h"
-#include "core/search/assessment.h"
 #include "core/search/drill/risks.h"
+#include "core/timeline/assessment.h"
 
 // What a drill came to, in words. The manual describes the formats.
 namespace netsplit::drill {

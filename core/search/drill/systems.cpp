@@ -7,8 +7,8 @@
 #include "core/formats/input_kind.h"
 #include "core/link/source.h"
 #include "core/promql/rules/rule_file.h"
-#include "core/protocols/family.h"
-#include "core/protocols/monitoring.h"
+#include "core/protocols/family_tools.h"
+#include "core/protocols/parts/monitoring/monitoring.h"
 #include "core/scenario/settings.h"
 #include "core/text/plain_text.h"
 #include "core/text/words.h"
@@ -18,8 +18,8 @@ namespace {
 
 const Drill* drill_for(const Importer& importer) {
   for (const Family* family : families())
-    for (const Importer* own : family->importers)
-      if (family->drill && own->scenario == importer.scenario) return family->drill;
+    for (const Importer* own : tools_of(*family).importers)
+      if (tools_of(*family).drill && own->scenario == importer.scenario) return tools_of(*family).drill;
   return nullptr;
 }
 
@@ -79,9 +79,10 @@ std::vector<System> systems_of_set(std::span<const RecognisedSource> files, cons
   for (const RecognisedSource& each : files) {
     assign_file(*each.file, *each.importer, systems);
     for (const Family* family : families()) {
-      if (!family->drill || !family->drill->extract || drill_for(*each.importer) == family->drill) continue;
-      if (std::string text = family->drill->extract(each.file->text); !text.empty())
-        assign_file({each.file->name, std::move(text)}, *family->importers.front(), systems);
+      const FamilyTools& tools = tools_of(*family);
+      if (!tools.drill || !tools.drill->extract || drill_for(*each.importer) == tools.drill) continue;
+      if (std::string text = tools.drill->extract(each.file->text); !text.empty())
+        assign_file({each.file->name, std::move(text)}, *tools.importers.front(), systems);
     }
   }
   return systems;
@@ -91,13 +92,14 @@ std::vector<System> systems_of_set(std::span<const RecognisedSource> files, cons
 
 bool is_for_monitoring(const Importer* importer) {
   return std::any_of(families().begin(), families().end(), [&](const Family* family) {
-    return std::count(family->importers.begin(), family->importers.end(), importer) > 0 &&
+    const auto own = tools_of(*family).importers;
+    return std::count(own.begin(), own.end(), importer) > 0 &&
            is_monitoring({.role_name = std::string(family->roles.front().name)});
   });
 }
 
 bool System::has_manifests_in(std::size_t file) const {
-  return importers[file]->form == Importer::Form::documents || is_for_monitoring(importers[file]);
+  return importers[file]->option->form == FileOption::Form::documents || is_for_monitoring(importers[file]);
 }
 
 Expected<std::vector<System>> systems_in(const Sources& sources) {

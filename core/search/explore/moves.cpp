@@ -6,7 +6,7 @@
 #include <map>
 #include <utility>
 
-#include "core/search/command_words.h"
+#include "core/timeline/command_words.h"
 
 namespace netsplit::search {
 namespace {

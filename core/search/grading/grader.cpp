@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/ascii.h"
+#include "core/base/code_permission.h"
 #include "core/base/sort_stably.h"
 #include "core/scenario/editions.h"
 #include "core/scenario/listing.h"
@@ -208,7 +209,7 @@ void Grader::add_edition(Scenario scenario) {
 
 void Grader::grade_task() {
   const Task& task = grades_.tasks[task_];
-  if (!work().code.empty() && !script::is_code_allowed())
+  if (!work().code.empty() && !is_code_allowed())
     return mark(Mark::unchecked,
                 "code is not sandboxed outside the browser. Grade it in the page, or add --allow-code");
   if (!scenario_ && task.scenario.starts_with(kOwnLesson))

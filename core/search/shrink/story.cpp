@@ -12,13 +12,13 @@
 #include "core/protocols/catalog.h"
 #include "core/protocols/family.h"
 #include "core/protocols/own_program.h"
-#include "core/search/command_words.h"
 #include "core/search/record_words.h"
 #include "core/search/shrink/message_story.h"
 #include "core/search/shrink/story_replay.h"
 #include "core/search/transaction_words.h"
 #include "core/text/plain_text.h"
 #include "core/timeline/causality.h"
+#include "core/timeline/command_words.h"
 #include "core/timeline/comparison.h"
 
 namespace netsplit::search {

@@ -6,11 +6,11 @@
 #include <array>
 #include <utility>
 
+#include "core/base/code_permission.h"
 #include "core/checkers/audits/audit.h"
 #include "core/checkers/linearizability/store_watch.h"
 #include "core/link/link.h"
 #include "core/scenario/amount_text.h"
-#include "core/script/program.h"
 #include "core/search/statistics.h"
 #include "core/search/verdict_words.h"
 #include "core/text/plain_text.h"
@@ -194,7 +194,7 @@ bool SweepSummary::is_builtin() const {
 std::string SweepSummary::what() const { return is_builtin() ? header_.plan.name : "FILE"; }
 
 std::string SweepSummary::command_for(std::size_t variant, std::uint64_t seed, const std::string& what) const {
-  std::string command = "netsplit run " + what + (script::was_code_allowed() ? " --allow-code" : "");
+  std::string command = "netsplit run " + what + (was_code_allowed() ? " --allow-code" : "");
   for (const Setting& s : header_.plan.settings_of(variant)) command += " --set " + shell_word(s.text());
   return command + fmt::format(" --seed {}", seed);
 }

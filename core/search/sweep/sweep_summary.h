@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "core/search/assessment.h"
 #include "core/search/sweep/sweep_lines.h"
+#include "core/timeline/assessment.h"
 
 namespace netsplit::search {
 

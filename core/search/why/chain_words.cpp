@@ -7,9 +7,9 @@
 #include <cctype>
 #include <cmath>
 
-#include "core/search/command_words.h"
 #include "core/search/why/triggers.h"
 #include "core/text/plain_text.h"
+#include "core/timeline/command_words.h"
 #include "core/timeline/health_report.h"
 #include "core/timeline/resources/resource_words.h"
 

@@ -7,8 +7,8 @@
 
 #include "core/base/sort_stably.h"
 #include "core/search/certificates.h"
-#include "core/search/command_words.h"
 #include "core/search/why/triggers.h"
+#include "core/timeline/command_words.h"
 
 namespace netsplit::search {
 namespace {

@@ -7,9 +7,9 @@
 
 #include "core/base/sort_stably.h"
 #include "core/protocols/catalog.h"
-#include "core/search/command_words.h"
 #include "core/search/mistakes.h"
 #include "core/search/why/triggers.h"
+#include "core/timeline/command_words.h"
 #include "core/timeline/description.h"
 
 namespace netsplit::search {

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "core/base/sort_stably.h"
-#include "core/protocols/monitoring.h"
+#include "core/protocols/parts/monitoring/monitoring.h"
 #include "core/protocols/trace_store.h"
 #include "core/search/why/causes.h"
 #include "core/search/why/episodes.h"

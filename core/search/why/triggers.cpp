@@ -8,8 +8,8 @@
 #include <variant>
 
 #include "core/protocols/catalog.h"
-#include "core/search/command_words.h"
 #include "core/search/cure/infrastructure.h"
+#include "core/timeline/command_words.h"
 
 namespace netsplit::search {
 namespace {

@@ -4,11 +4,11 @@
 #include <string>
 #include <vector>
 
-#include "core/search/assessment.h"
 #include "core/search/decisive_defaults.h"
 #include "core/search/why/episode_inquiry.h"
 #include "core/search/why/figure.h"
 #include "core/search/why/proof.h"
+#include "core/timeline/assessment.h"
 
 namespace netsplit::search {
 

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/code_permission.h"
 #include "core/protocols/own_code/json.h"
 #include "core/search/grading/grader.h"
 #include "tests/protocols/own_code/programs.h"
@@ -48,9 +49,9 @@ TEST_CASE_METHOD(CodeAllowed, "handed-in code is graded with the teacher's seeds
     while (!grader.advance(1000)) {}
     return grader.grades().students.at(0);
   };
-  script::allow_code(false);
+  allow_code(false);
   CHECK(grade(solution_file(echo.name)).marks == std::vector{Mark::unchecked});
-  script::allow_code();
+  allow_code();
   CHECK(grade(solution_file(echo.name)).marks == std::vector{Mark::right});
   CHECK(grade("").marks == std::vector{Mark::missing});
   CHECK(grade("for (;;);").marks == std::vector{Mark::unchecked});

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/protocols/monitoring.h"
+#include "core/protocols/parts/monitoring/monitoring.h"
 #include "core/scenario/scenario.h"
 
 namespace netsplit::prometheus {

@@ -1,5 +1,5 @@
 # Dependencies as targets: dep_headers, dep_fmt, dep_zlib, dep_yaml, dep_re2, dep_math, dep_catch2, dep_imgui, dep_imgui_sdl2,
-# dep_implot, dep_quickjs, dep_md4c, dep_allocator.
+# dep_implot, dep_quickjs, dep_md4c, dep_cli11, dep_allocator.
 # web/toolchain/sources.json pins their sources.
 
 set(NETSPLIT_SETUP "${PROJECT_SOURCE_DIR}/web/toolchain/setup.sh")
@@ -137,6 +137,9 @@ endif()
 if(NOT PROJECT_IS_TOP_LEVEL)
   return()
 endif()
+
+add_library(dep_cli11 INTERFACE)
+target_include_directories(dep_cli11 SYSTEM INTERFACE "${cli11_dir}/include")
 
 # Catch2's single-file distribution, with the ordinary headers.
 set(CATCH_CONFIG_DEFAULT_REPORTER console)

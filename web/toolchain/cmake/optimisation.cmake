@@ -14,7 +14,7 @@ set(NETSPLIT_HOT_PATHS
 # Exceptions within those.
 set(NETSPLIT_COLD_PATHS
   "core/promql/(rules|dashboards)/"
-  "core/protocols/[a-z0-9_]+/(drill/|remedies/|manifests/|properties/|kubectl/|advice/|rules\\.cpp)")
+  "core/protocols/[a-z0-9_]+/(drill/|remedies/|manifests/|properties/|kubectl/|advice/|(rules|tools)\\.cpp)")
 # Loops over pixels or over all messages in flight, which need -O2 in every build.
 set(NETSPLIT_HOTTEST_SOURCES web/base/raster/raster.cpp web/base/raster/marks.cpp web/views/common/background.cpp
   web/views/scene/layout/ways.cpp web/views/scene/paint/frame.cpp web/views/scene/paint/paint_marks.cpp)
@@ -24,8 +24,8 @@ if(CMAKE_BUILD_TYPE STREQUAL "Dev")
   set(NETSPLIT_OPTIONS_hot -O1)
   set(NETSPLIT_OPTIONS_cold -O0)
 elseif(EMSCRIPTEN)
-  set(NETSPLIT_OPTIONS_hot -Os)
-  # With -Oz Emscripten 3.1.6 forbids all inlining, also where it makes code smaller.
+  # With -Os and -Oz Emscripten 3.1.6 forbids all inlining, also where it makes code smaller. That halves the engine's speed.
+  set(NETSPLIT_OPTIONS_hot -Os -finline-functions)
   set(NETSPLIT_OPTIONS_cold -Oz -finline-functions)
   set_source_files_properties(${NETSPLIT_HOTTEST_SOURCES} PROPERTIES SKIP_PRECOMPILE_HEADERS ON) # It is made for -Os.
 endif()
@@ -48,41 +48,4 @@ function(netsplit_precompile target)
   target_precompile_headers(${target} PRIVATE ${headers})
   # A precompiled header holds the checkout's path. ccache reads this file in its place, and the headers themselves.
   file(CONFIGURE OUTPUT "${PROJECT_BINARY_DIR}/CMakeFiles/${target}.dir/cmake_pch.hxx.pch.sum" CONTENT "${headers}\n")
-endfunction()
-
-# netsplit_library(TARGET SOURCES ... [ALONE ...] [PRECOMPILE ...] USES ...): a static library of the object libraries TARGET_hot
-# and TARGET_cold. ALONE: sources that stay out of bundles.
-function(netsplit_library target)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "SOURCES;ALONE;PRECOMPILE;USES")
-  list(JOIN NETSPLIT_HOT_PATHS "|" hot_paths)
-  list(JOIN NETSPLIT_COLD_PATHS "|" cold_paths)
-  foreach(source IN LISTS arg_SOURCES)
-    file(RELATIVE_PATH path "${PROJECT_SOURCE_DIR}" "${source}")
-    if(path MATCHES "^(${hot_paths})" AND NOT path MATCHES "^(${cold_paths})")
-      list(APPEND hot_sources "${source}")
-    else()
-      list(APPEND cold_sources "${source}")
-    endif()
-  endforeach()
-  add_library(${target} STATIC)
-  target_include_directories(${target} PUBLIC "${PROJECT_SOURCE_DIR}")
-  target_link_libraries(${target} PUBLIC ${arg_USES})
-  foreach(kind hot cold)
-    set(part ${target}_${kind})
-    add_library(${part} OBJECT ${${kind}_sources})
-    target_include_directories(${part} PRIVATE "${PROJECT_SOURCE_DIR}")
-    target_link_libraries(${part} PRIVATE netsplit_flags ${arg_USES})
-    target_compile_options(${part} PRIVATE ${NETSPLIT_OPTIONS_${kind}})
-    netsplit_precompile(${part} ${arg_PRECOMPILE})
-    netsplit_unity(${part} ${arg_ALONE})
-    target_sources(${target} PRIVATE $<TARGET_OBJECTS:${part}>)
-  endforeach()
-endfunction()
-
-# netsplit_hot_first(PROGRAM LIBRARY...): of what a header defines, a linker keeps the first copy that it meets. The copies in cold
-# code are several times slower, so the hot objects of these libraries come before all else.
-function(netsplit_hot_first program)
-  foreach(library IN LISTS ARGN)
-    target_sources(${program} PRIVATE $<TARGET_OBJECTS:${library}_hot>)
-  endforeach()
 endfunction()

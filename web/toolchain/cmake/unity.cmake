@@ -27,7 +27,8 @@ function(netsplit_bundle list target name)
 endfunction()
 
 # netsplit_unity(TARGET [SOURCE...]): bundles sources by family, by view, or by their upper two folders, in equal parts of at most
-# NETSPLIT_BUNDLE. Small families share a bundle. The given sources stay alone, and so does one with options of its own.
+# NETSPLIT_BUNDLE. The tests of small families share a bundle.
+# The given sources stay alone, and so does one with options of its own.
 function(netsplit_unity target)
   if(NOT NETSPLIT_UNITY)
     return()

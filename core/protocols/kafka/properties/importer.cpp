@@ -409,16 +409,23 @@ std::optional<ImportError> add_property_files(std::span<const UserFile> files, I
 
 }  // namespace
 
-constinit const Importer kPropertiesImporter{
+constexpr FileOption kPropertiesFileOption{
     .name = kPropertiesOption,
+    .form = FileOption::Form::lines,
+    .ignored = &unused_settings,
+    .visit_options = &visit_with_properties,
+    .origin = &property_origin,
+};
+
+constinit const Importer kPropertiesImporter{
+    .name = kPropertiesFileOption.name,
     .help = "Kafka's settings: .properties, a log, Spring Boot, Compose, Strimzi or librdkafka",
-    .form = Importer::Form::lines,
+    .option = &kPropertiesFileOption,
     .scenario = "kafka/your_settings",
     .needs = "Kafka",
     .recognise = &recognise_properties,
     .accepts = [](std::string_view scenario) { return !property_readers(JsonTree::parse(scenario)).empty(); },
     .add = &add_property_files,
-    .ignored = &unused_settings,
     .title = told_as("A new run with your settings"),
     .title_unchanged = told_as("None of these settings changes the run"),
     .ignored_heading = told_as("Settings without effect"),
@@ -429,8 +436,6 @@ constinit const Importer kPropertiesImporter{
           return std::any_of(kStatedInFiles.begin(), kStatedInFiles.end(),
                              [&](const AssumptionKind& kind) { return stated_value(overrides, kind.id).has_value(); });
         },
-    .visit_options = &visit_with_properties,
-    .origin = &property_origin,
 };
 
 }  // namespace netsplit::kafka

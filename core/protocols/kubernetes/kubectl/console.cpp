@@ -107,7 +107,7 @@ constexpr std::array<std::string_view, 6> kUsualLines{"get pods -o wide", "get n
 
 }  // namespace
 
-constexpr Console kConsole{"kubernetes.node", kUsualLines,  &answer_line,   &tenancy_of,
-                           &loop_part_of,     &contacts_of, &change_of_line};
+constexpr Console kConsole{"kubernetes.node", &tenancy_of, &loop_part_of, &contacts_of};
+constexpr ConsoleCommands kConsoleCommands{kUsualLines, &answer_line, &change_of_line};
 
 }  // namespace netsplit::kubernetes

@@ -3,7 +3,8 @@
 
 namespace netsplit::kubernetes {
 
-/// Queries are answered from the etcd member with the highest revision, even while no API server would answer.
 extern const Console kConsole;
+/// Queries are answered from the etcd member with the highest revision, even while no API server would answer.
+extern const ConsoleCommands kConsoleCommands;
 
 }  // namespace netsplit::kubernetes

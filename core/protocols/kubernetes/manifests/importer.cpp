@@ -364,10 +364,16 @@ std::optional<InputError> error_in_manifests(const UserFile& file) try {
   return refusal.error;
 }
 
-constinit const Importer kManifestImporter{
+constexpr FileOption kManifestFileOption{
     .name = "manifests",
+    .form = FileOption::Form::documents,
+    .ignored = &ignored_in_manifests,
+};
+
+constinit const Importer kManifestImporter{
+    .name = kManifestFileOption.name,
     .help = "Manifests of Kubernetes in YAML or JSON, to be applied at the start",
-    .form = Importer::Form::documents,
+    .option = &kManifestFileOption,
     .scenario = "kubernetes/your_manifests",
     .needs = kKubectlRoleName,
     .recognise =
@@ -379,7 +385,6 @@ constinit const Importer kManifestImporter{
         },
     .accepts = [](std::string_view scenario) { return !manifests_path(scenario).empty(); },
     .add = &add_manifest_files,
-    .ignored = &ignored_in_manifests,
     .title = told_as("A new run with your manifests"),
     .title_unchanged = told_as("None of these objects changes the run"),
     .ignored_heading = told_as("Without effect in the manifests"),

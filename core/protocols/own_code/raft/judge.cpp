@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "core/protocols/own_code/claims.h"
+#include "core/protocols/own_code/runner.h"
 #include "core/text/plain_text.h"
 
 namespace netsplit::own_code {
@@ -291,7 +292,7 @@ void RaftJudge::hash_into(Hasher& h) const {
 
 }  // namespace netsplit::own_code
 
-bool netsplit::reports_logs(const World& world) {
+bool netsplit::own_code::has_reported_logs(const World& world) {
   const auto* judge = own_code::find_monitor<own_code::RaftJudge>(world);
   return judge && judge->has_log();
 }

@@ -1,7 +1,7 @@
 #pragma once
 #include "core/protocols/parts/advice/rule.h"
 
-/// A family that has rules defines this function, and names it in its Family.
+/// A family that has rules defines this function, and names it in its FamilyTools.
 #define FAMILY(name)              \
   namespace netsplit::name {      \
   advice::RuleTable rule_table(); \

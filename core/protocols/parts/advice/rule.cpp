@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cassert>
 
-#include "core/protocols/family.h"
+#include "core/protocols/family_tools.h"
 
 namespace netsplit::advice {
 
@@ -11,7 +11,8 @@ const RuleTable& family_rules() {
   static const RuleTable all = [] {
     RuleTable joined;
     for (const Family* family : families())
-      for (const Rule* rule : family->rules ? family->rules() : RuleTable()) joined.push_back(rule);
+      if (const auto rules = tools_of(*family).rules)
+        for (const Rule* rule : rules()) joined.push_back(rule);
     return joined;
   }();
   return all;

@@ -16,7 +16,7 @@ constexpr std::string_view kFiles =
 
 std::string printed(const Cluster& c, std::string_view line) {
   std::string text;
-  for (const std::string& one : printed_lines(ask_console(kConsole, c.world, line))) text += one + '\n';
+  for (const std::string& one : printed_lines(ask_console(kConsoleCommands, c.world, line))) text += one + '\n';
   return text;
 }
 
@@ -28,7 +28,7 @@ void says(const Cluster& c, std::string_view line, std::string_view words) {
 
 void enter(Cluster& c, std::string_view line, Duration wait = 60s) {
   INFO(line);
-  const auto change = change_asked(kConsole, c.world, line);
+  const auto change = change_asked(kConsoleCommands, c.world, line);
   REQUIRE(change);
   REQUIRE(change->error == "");
   c.world.apply(command::Tell{change->node, change->request});
@@ -137,7 +137,7 @@ TEST_CASE("a mistaken change gets one line, and no request", "[kubernetes]") {
       {"rollout restart node/n1", "has no pod template"},
       {"set image deploy/web web:2", "expected NAME=VALUE"}};
   for (const auto& [line, words] : rows) {
-    const auto change = change_asked(kConsole, c.world, line);
+    const auto change = change_asked(kConsoleCommands, c.world, line);
     REQUIRE(change);
     INFO(line << ": " << change->error);
     CHECK(change->error.find(words) != std::string::npos);
@@ -154,7 +154,7 @@ TEST_CASE("any jumble of a change's words is either refused or a request", "[kub
   for (std::uint64_t seed = 0; seed < 3000; ++seed) {
     std::string line = verbs[seed % verbs.size()];
     for (std::uint64_t rest = seed * 7919; rest > 0; rest /= words.size()) line += words[rest % words.size()];
-    const auto change = change_asked(kConsole, c.world, line);
+    const auto change = change_asked(kConsoleCommands, c.world, line);
     INFO(line);
     REQUIRE(change);
     CHECK(change->error.empty() == (change->node != kNobody));

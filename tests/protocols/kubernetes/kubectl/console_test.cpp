@@ -16,7 +16,7 @@ using Phase = PodStatus::Phase;
 /// With single spaces between the cells.
 std::string printed(const Cluster& c, std::string_view line) {
   std::string text;
-  for (const std::string& one : printed_lines(ask_console(kConsole, c.world, line)))
+  for (const std::string& one : printed_lines(ask_console(kConsoleCommands, c.world, line)))
     for (const char letter : one + '\n')
       if (letter != ' ' || !text.ends_with(' ')) text += letter;
   return text;
@@ -120,12 +120,12 @@ TEST_CASE("get and describe tell what runs where, and why not", "[kubernetes]") 
   says(c, "describe pod web", "Normal Scheduled");
   says(c, "describe node n1", "cpu 1 (25%) 0 (0%)\n memory 256Mi (3%)");
   says(c, "describe deploy web", "2 desired | 2 updated | 2 total | 2 available | 0 unavailable");
-  const Printout cut = ask_console(kConsole, c.world, "get pods", 1);
+  const Printout cut = ask_console(kConsoleCommands, c.world, "get pods", 1);
   CHECK((cut.blocks.at(0).rows.size() == 1 && cut.blocks[0].left_out == 2));
   for (const char* line : {"get all,nodes,leases,ns,events -A", "describe pods,nodes,deploy,rs"})
-    for (const Printout::Block& block : ask_console(kConsole, c.world, line).blocks)
+    for (const Printout::Block& block : ask_console(kConsoleCommands, c.world, line).blocks)
       for (const Printout::Row& row : block.rows)
-        if (!row.opens.empty()) CHECK(ask_console(kConsole, c.world, row.opens).error == "");
+        if (!row.opens.empty()) CHECK(ask_console(kConsoleCommands, c.world, row.opens).error == "");
 }
 
 TEST_CASE("a mistyped line is answered with what was expected", "[kubernetes]") {
@@ -145,7 +145,7 @@ TEST_CASE("a mistyped line is answered with what was expected", "[kubernetes]") 
     std::string line = words[seed % 2];
     for (std::uint64_t n = hash_of(seed) % 2'000'000; n > 0; n /= words.size())
       line += words[static_cast<std::size_t>(n % words.size())];
-    const Printout out = ask_console(kConsole, c.world, line);
+    const Printout out = ask_console(kConsoleCommands, c.world, line);
     if (out.error.empty() == out.blocks.empty()) FAIL(line);
   }
 }
@@ -158,8 +158,8 @@ TEST_CASE("the member of etcd that is furthest on is read", "[kubernetes]") {
   const Role first = Role::of(behind);
   const Role second = Role::of(ahead);
   const std::vector<const Role*> roles{&first, &second, &first};
-  CHECK(kConsole.answer("get pod new", roles, 0s, 10).error == "");
-  CHECK(kConsole.answer("get pods", {}, 0s, 10).error.starts_with("found no kubernetes.etcd"));
+  CHECK(kConsoleCommands.answer("get pod new", roles, 0s, 10).error == "");
+  CHECK(kConsoleCommands.answer("get pods", {}, 0s, 10).error.starts_with("found no kubernetes.etcd"));
 }
 
 TEST_CASE("etcd counts pods as they come and go", "[kubernetes]") {

@@ -3,8 +3,8 @@
 #include <string>
 #include <utility>
 
-#include "core/protocols/monitoring.h"
-#include "core/protocols/parts/alerting.h"
+#include "core/protocols/parts/monitoring/alerting.h"
+#include "core/protocols/parts/monitoring/monitoring.h"
 #include "core/text/credentials.h"
 #include "core/text/file_error.h"
 

@@ -1,4 +1,4 @@
-#include "core/search/command_words.h"
+#include "core/timeline/command_words.h"
 
 #include <fmt/format.h>
 

@@ -1,4 +1,4 @@
-#include "core/protocols/parts/alerting.h"
+#include "core/protocols/parts/monitoring/alerting.h"
 
 #include <utility>
 

@@ -1,4 +1,4 @@
-#include "core/protocols/monitoring.h"
+#include "core/protocols/parts/monitoring/monitoring.h"
 
 #include <algorithm>
 #include <cassert>
@@ -6,7 +6,7 @@
 
 #include "core/promql/rules/recordings.h"
 #include "core/protocols/family.h"
-#include "core/protocols/parts/alerting.h"
+#include "core/protocols/parts/monitoring/alerting.h"
 
 namespace netsplit {
 namespace {

@@ -12,8 +12,6 @@
 // The one verdict on a run. The commands and the page differ in how they play a run, and not in what its facts mean.
 namespace netsplit::search {
 
-class Trial;
-
 /// In order of gravity.
 enum class Status : std::uint8_t { holds, unknown, violated };
 /// What a run has to keep.
@@ -67,7 +65,5 @@ struct RunFacts {
 RunFacts facts_of(const Scenario& scenario, const World& world, bool stopped);
 
 Assessment assess(const RunFacts& facts);
-/// REQUIRES: the trial is over.
-Assessment assess(const Trial& trial);
 
 }  // namespace netsplit::search

@@ -1,8 +1,8 @@
+#include "core/base/code_permission.h"
+
 #include <atomic>
 
-#include "core/script/program.h"
-
-namespace netsplit::script {
+namespace netsplit {
 namespace {
 std::atomic<bool> code_allowed{false};
 }
@@ -19,4 +19,4 @@ bool is_code_allowed() {
 #endif
 }
 
-}  // namespace netsplit::script
+}  // namespace netsplit

@@ -8,7 +8,7 @@
 
 #include "core/base/append_log.h"
 #include "core/base/label.h"
-#include "core/protocols/monitoring.h"
+#include "core/protocols/parts/monitoring/monitoring.h"
 
 // What those who evaluate alerts and those who deliver them have in common.
 namespace netsplit::alerting {

@@ -1,4 +1,4 @@
-#include "core/search/assessment.h"
+#include "core/timeline/assessment.h"
 
 #include <algorithm>
 #include <array>
@@ -6,7 +6,6 @@
 #include <string_view>
 
 #include "core/protocols/assumptions.h"
-#include "core/search/trial.h"
 
 namespace netsplit::search {
 namespace {
@@ -119,17 +118,6 @@ Assessment assess(const RunFacts& facts) {
   add_if(facts.has_drill_finding, Rule::drill_finding);
   if (facts.input) assessment.input = *facts.input;
   return assessment;
-}
-
-Assessment assess(const Trial& trial) {
-  RunFacts facts = facts_of(trial.scenario(), trial.world(), trial.run().stopped_because().has_value());
-  facts.broken.clear();
-  for (const Broken& broken : trial.broken()) facts.broken.push_back(broken.claim);
-  facts.unknown = trial.undecided();
-  facts.failed_to_start = trial.failed_to_start();
-  facts.health = trial.health().status;
-  facts.input = trial.scenario().review.get();
-  return assess(facts);
 }
 
 }  // namespace netsplit::search

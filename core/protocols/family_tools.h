@@ -1,0 +1,32 @@
+#pragma once
+#include <span>
+#include <vector>
+
+#include "core/protocols/family.h"
+
+namespace netsplit {
+
+struct ConsoleCommands;
+struct Drill;
+struct Importer;
+namespace advice {
+struct Rule;
+}
+
+/// What a family adds to the tools. A family that has any of it defines `family_tools()` in its tools.cpp.
+/// Some programs lack these tables, so nothing in them may decide a run's records or its verdict.
+struct FamilyTools {
+  /// The kinds of files that users can bring for it (importer.h).
+  std::span<const Importer* const> importers = {};
+  /// What can be typed into its console (contracts/console.h).
+  const ConsoleCommands* console = nullptr;
+  /// Its ordinary faults, and what in the user's files lets them hurt (drill.h).
+  const Drill* drill = nullptr;
+  /// What people change when it goes wrong, and what calls for that (parts/advice/rule.h).
+  std::vector<const advice::Rule*> (*rules)() = nullptr;
+};
+
+/// Empty in a program that was linked without tools.
+const FamilyTools& tools_of(const Family& family);
+
+}  // namespace netsplit

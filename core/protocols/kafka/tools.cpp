@@ -1,0 +1,14 @@
+#include "core/protocols/family_tools.h"
+#include "core/protocols/kafka/drill/drill.h"
+#include "core/protocols/kafka/properties/importer.h"
+#include "core/protocols/parts/advice/family_tables.h"
+
+namespace netsplit::kafka {
+
+const FamilyTools& family_tools() {
+  static constexpr std::array kImporters{&kPropertiesImporter};
+  static constexpr FamilyTools kTools{.importers = kImporters, .drill = &kKafkaDrill, .rules = &rule_table};
+  return kTools;
+}
+
+}  // namespace netsplit::kafka

@@ -1,0 +1,11 @@
+#include "core/protocols/family_tools.h"
+#include "core/protocols/parts/advice/family_tables.h"
+
+namespace netsplit::payment {
+
+const FamilyTools& family_tools() {
+  static constexpr FamilyTools kTools{.rules = &rule_table};
+  return kTools;
+}
+
+}  // namespace netsplit::payment

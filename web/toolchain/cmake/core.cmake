@@ -1,0 +1,123 @@
+# The libraries of core/, from the bottom up. core/README.md has the picture.
+
+netsplit_embed_scenarios()
+
+# netsplit_folder_library(TARGET IN ... [EXCEPT ...] ...): netsplit_library of all sources in these folders of core/.
+function(netsplit_folder_library target)
+  cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "IN;EXCEPT;ALONE;PRECOMPILE;USES")
+  list(TRANSFORM arg_IN REPLACE "(.+)" "core/\\1/*.cpp")
+  list(TRANSFORM arg_EXCEPT PREPEND core/)
+  netsplit_sources(sources IN ${arg_IN} EXCEPT ${arg_EXCEPT})
+  netsplit_library(${target} SOURCES ${sources} ALONE ${arg_ALONE} PRECOMPILE ${arg_PRECOMPILE} USES ${arg_USES})
+endfunction()
+
+# ---- the engine -----------------------------------------------------------------------------------------------------
+file(STRINGS core/protocols/families.def NETSPLIT_FAMILIES REGEX "^FAMILY")
+list(TRANSFORM NETSPLIT_FAMILIES REPLACE "^FAMILY.([a-z0-9_]+).*" "\\1")
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS core/protocols/families.def)
+set_property(GLOBAL PROPERTY NETSPLIT_FAMILIES ${NETSPLIT_FAMILIES})
+list(TRANSFORM NETSPLIT_FAMILIES PREPEND protocols/ OUTPUT_VARIABLE family_folders)
+
+set(yaml_reader "${PROJECT_SOURCE_DIR}/core/text/yaml.cpp")
+set_source_files_properties("${yaml_reader}" PROPERTIES INCLUDE_DIRECTORIES "${libyaml_dir}/include")
+netsplit_folder_library(netsplit_engine IN base sim contracts text checkers protocols scenario timeline
+  EXCEPT ${family_folders} protocols/parts/monitoring ALONE "${yaml_reader}"
+  USES dep_fmt dep_zlib dep_yaml netsplit_scenarios_header)
+target_compile_features(netsplit_engine PUBLIC cxx_std_20)
+
+# ---- libraries without any simulation: of the engine they use only base and text -------------------------------------
+set(regex_matcher "${PROJECT_SOURCE_DIR}/core/promql/regex.cpp")
+set_source_files_properties("${regex_matcher}" PROPERTIES COMPILE_OPTIONS "-isystem${re2_dir}" COMPILE_DEFINITIONS ${re2_definitions})
+netsplit_folder_library(netsplit_promql IN promql USES netsplit_engine)
+target_link_libraries(netsplit_promql PRIVATE dep_re2 dep_math)
+netsplit_folder_library(netsplit_traces IN traces USES netsplit_engine)
+netsplit_folder_library(netsplit_k8s IN k8s USES netsplit_engine)
+netsplit_folder_library(netsplit_mesh IN mesh USES netsplit_k8s netsplit_promql)
+netsplit_folder_library(netsplit_aws IN aws ALONE "${PROJECT_SOURCE_DIR}/core/aws/iam/other_actions.cpp" USES netsplit_engine)
+
+set(interpreter "${PROJECT_SOURCE_DIR}/core/script/interpreter.cpp")
+# Searched last: on a disk that ignores case, QuickJS's file VERSION would pass for <version>. Its macros are C99.
+set_source_files_properties("${interpreter}" PROPERTIES COMPILE_OPTIONS "-idirafter${quickjs_dir};-Wno-pedantic")
+netsplit_embed_modules(dep_quickjs)
+include(typescript)
+netsplit_folder_library(netsplit_script IN script ALONE "${interpreter}" USES netsplit_engine)
+target_link_libraries(netsplit_script PRIVATE dep_quickjs)
+
+# ---- families -------------------------------------------------------------------------------------------------------
+netsplit_folder_library(netsplit_monitoring IN protocols/parts/monitoring USES netsplit_promql)
+
+# What most families include.
+set(family_headers core/base/append_log.h core/contracts/drawing.h core/contracts/kv.h core/contracts/pending_request.h
+  core/contracts/spec_roles.h core/protocols/parts/advice/remedies.h core/protocols/parts/advice/suspect.h
+  core/protocols/parts/asked.h core/sim/emitted.h core/text/plain_text.h)
+# A family's uses.txt names the libraries that it needs besides the engine, one a line.
+file(GLOB family_files CONFIGURE_DEPENDS core/protocols/*/uses.txt core/protocols/*/tools.cpp)
+foreach(family IN LISTS NETSPLIT_FAMILIES)
+  set(folder "${PROJECT_SOURCE_DIR}/core/protocols/${family}")
+  set(uses "")
+  if("${folder}/uses.txt" IN_LIST family_files)
+    file(STRINGS "${folder}/uses.txt" uses REGEX "^[a-z]")
+    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${folder}/uses.txt")
+  endif()
+  if("${folder}/tools.cpp" IN_LIST family_files)
+    set_property(GLOBAL APPEND PROPERTY NETSPLIT_FAMILIES_WITH_TOOLS ${family})
+  endif()
+  netsplit_folder_library(netsplit_family_${family} IN protocols/${family} PRECOMPILE ${family_headers}
+    USES ${uses} netsplit_engine)
+endforeach()
+
+# The families that the scenarios of course/, tour/ and on_call/ use. The small player lacks the six heavy ones.
+set(NETSPLIT_PLAYER_FAMILIES raft primary_replica dynamo chain kv service autoscaler dns packets two_phase queue payment cdn
+  third_party clocks lock crdt sharding paxos pbft database sql aurora spanner cache tracing cells)
+set(NETSPLIT_COURSE_FAMILIES ${NETSPLIT_PLAYER_FAMILIES} kafka kubernetes prometheus alertmanager service_mesh aws_cloud)
+
+# ---- above the engine -----------------------------------------------------------------------------------------------
+netsplit_folder_library(netsplit_edit IN edit USES netsplit_engine)
+netsplit_folder_library(netsplit_lesson IN lesson link USES netsplit_edit netsplit_traces)
+netsplit_folder_library(netsplit_tools IN search formats sessions homework
+  USES netsplit_lesson netsplit_monitoring netsplit_mesh netsplit_aws netsplit_family_own_code)
+if(NOT EMSCRIPTEN)
+  # Sweeps run on all cores.
+  find_package(Threads REQUIRED)
+  target_link_libraries(netsplit_tools PRIVATE Threads::Threads)
+endif()
+
+# ---- everything in one archive, for other projects ------------------------------------------------------------------
+list(TRANSFORM NETSPLIT_FAMILIES PREPEND netsplit_family_ OUTPUT_VARIABLE family_libraries)
+netsplit_with_uses(core_libraries netsplit_engine netsplit_tools ${family_libraries})
+netsplit_objects(hot_objects hot ${core_libraries})
+netsplit_objects(cold_objects cold ${core_libraries})
+add_library(netsplit_core STATIC ${hot_objects} ${cold_objects})
+get_property(families_with_tools GLOBAL PROPERTY NETSPLIT_FAMILIES_WITH_TOOLS)
+netsplit_add_family_list(netsplit_core "${NETSPLIT_FAMILIES}" "${families_with_tools}")
+target_include_directories(netsplit_core PUBLIC "${PROJECT_SOURCE_DIR}")
+target_compile_features(netsplit_core PUBLIC cxx_std_20)
+target_link_libraries(netsplit_core PUBLIC dep_fmt dep_zlib dep_yaml netsplit_scenarios PRIVATE dep_re2 dep_quickjs dep_math)
+if(NOT EMSCRIPTEN)
+  target_link_libraries(netsplit_core PUBLIC Threads::Threads)
+endif()
+add_library(netsplit::core ALIAS netsplit_core)
+
+# netsplit_link_families(PROGRAM FAMILY...): another project's program gets the engine and these families, in place of
+# netsplit::core. An installed Netsplit has a function of the same name.
+function(netsplit_link_families program)
+  netsplit_link(${program} LIBRARIES netsplit_scenarios FAMILIES ${ARGN})
+endfunction()
+
+if(NETSPLIT_FUZZ)
+  # Inputs are led by what they reach in here. The tests run on the same objects.
+  set(readers "")
+  foreach(library IN LISTS core_libraries)
+    foreach(part ${library}_hot ${library}_cold)
+      if(TARGET ${part})
+        get_target_property(sources ${part} SOURCES)
+        list(APPEND readers ${sources})
+      endif()
+    endforeach()
+  endforeach()
+  list(FILTER readers INCLUDE REGEX
+    "core[/_](text|promql|traces|k8s|mesh|aws|scenario|sessions|edit|link|homework|formats|protocols[/_](kubernetes|kafka))")
+  # What -fsanitize=fuzzer-no-link stands for. That option itself does not go with a header that was precompiled without it.
+  set_property(SOURCE ${readers} APPEND PROPERTY COMPILE_OPTIONS
+    -fsanitize-coverage=inline-8bit-counters,indirect-calls,trace-cmp,pc-table)
+endif()
