@@ -1,5 +1,5 @@
 // The clients' operations in a real browser, to be looked at; how they are found, zoomed into and chosen is tested in
-// tests/web/views/panels/history_test.cpp, without a browser.
+// tests/web/views/tabs/history_test.cpp, without a browser.
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { open, screenshot } from "./harness.mjs";

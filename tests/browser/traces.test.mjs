@@ -1,5 +1,5 @@
 // The waterfall of a request in a real browser, to be looked at; searching, sorting and going to a span's moment are tested
-// in tests/web/views/panels/traces_test.cpp, without a browser.
+// in tests/web/views/tabs/traces_test.cpp, without a browser.
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { open, screenshot } from "./harness.mjs";

@@ -17,14 +17,14 @@ std::optional<Packet> find_packet(const World& world, RecordId message) {
 
 void Follower::follow(RecordId message) {
   run_.selection().record(message);
-  workbench_.stage().follow(message);
+  screen_.stage().follow(message);
   // If the message is not in flight, seek to the moment it was sent.
   if (!find_packet(run_.world(), message)) run_.seek_record(message);
 }
 
 void Follower::keep_pace() {
   Playback& playback = run_.playback();
-  const RecordId message = workbench_.stage().followed();
+  const RecordId message = screen_.stage().followed();
   if (message == kNoRecord) {
     if (pace_ && !playback.unlimited() && playback.speed() == pace_->slow) playback.set_speed(pace_->before);
     pace_.reset();

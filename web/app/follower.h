@@ -1,7 +1,7 @@
 #pragma once
 #include <optional>
 
-#include "web/app/workbench.h"
+#include "web/app/screen.h"
 #include "web/model/run/open_run.h"
 
 namespace netsplit {
@@ -10,7 +10,7 @@ namespace netsplit {
 /// follow.
 class Follower {
  public:
-  Follower(OpenRun& run, Workbench& workbench) : run_(run), workbench_(workbench) {}
+  Follower(OpenRun& run, Screen& screen) : run_(run), screen_(screen) {}
 
   void follow(RecordId message);
   /// Call once a frame. When following ends, the earlier speed returns, unless the reader has changed it meanwhile.
@@ -23,7 +23,7 @@ class Follower {
   };
 
   OpenRun& run_;
-  Workbench& workbench_;
+  Screen& screen_;
   std::optional<Pace> pace_;  ///< while a message is followed
 };
 

@@ -31,12 +31,12 @@ void Keyboard::read_walk(Sheet sheet) {
   if (const int direction = std::exchange(walks_in_, 0)) {
     io.ConfigFlags |= ImGuiConfigFlags_NavEnableKeyboard;
     const bool at_stage =
-        direction > 0 && !workbench_.choice().large && !workbench_.choice().figure && !workbench_.choice().incident;
-    if (!covered_) at_stage ? workbench_.walk() : static_cast<void>(focus_next_pane(widgets_, direction));
+        direction > 0 && !screen_.choice().large && !screen_.choice().figure && !screen_.choice().incident;
+    if (!covered_) at_stage ? screen_.walk() : static_cast<void>(focus_next_pane(widgets_, direction));
   }
   if (ImGui::IsKeyPressed(ImGuiKey_F6, false) && !covered_) {
     io.ConfigFlags |= ImGuiConfigFlags_NavEnableKeyboard;
-    if (focus_next_pane(widgets_, io.KeyShift ? -1 : 1) == "stage") workbench_.walk();
+    if (focus_next_pane(widgets_, io.KeyShift ? -1 : 1) == "stage") screen_.walk();
   }
   // An open menu gets all keys, and Escape closes only the menu.
   if (covered_ && sheet != Sheet::palette &&
@@ -50,7 +50,7 @@ void Keyboard::read_run_keys(std::vector<Request>& requests) {
   const ImGuiIO& io = ImGui::GetIO();
   const auto pressed = [](ImGuiKey key) { return ImGui::IsKeyPressed(key, false); };
   const auto held = [](ImGuiKey key) { return ImGui::IsKeyPressed(key, true); };
-  const View* view = workbench_.chosen_view();
+  const View* view = screen_.chosen_view();
   const bool taken = view && view->has_keys();
   for (int i = 0; i < io.InputQueueCharacters.Size; ++i) {
     const ImWchar c = io.InputQueueCharacters[i];
@@ -58,7 +58,7 @@ void Keyboard::read_run_keys(std::vector<Request>& requests) {
     if (c == '+' && !taken) requests.push_back(request::Faster{});
     if (c == '-' && !taken) requests.push_back(request::Slower{});
   }
-  const bool presenting = workbench_.choice().presenting;
+  const bool presenting = screen_.choice().presenting;
   if (pressed(ImGuiKey_Escape)) run_.selection().clear();
   if (pressed(ImGuiKey_Escape) && presenting) requests.push_back(request::TogglePresenting{});
   if (io.KeyCtrl || io.KeySuper) {
@@ -66,7 +66,7 @@ void Keyboard::read_run_keys(std::vector<Request>& requests) {
       requests.push_back(request::Redo{});
     else if (pressed(ImGuiKey_Z))
       requests.push_back(request::Undo{});
-    else if (pressed(ImGuiKey_K) && workbench_.choice().controls != EmbedControls::none)
+    else if (pressed(ImGuiKey_K) && screen_.choice().controls != EmbedControls::none)
       requests.push_back(request::Show{Sheet::palette});
     return;
   }
@@ -107,7 +107,7 @@ void Keyboard::pass_tab_on(Sheet sheet) {
   ImGui::NavMoveRequestCancel();
   frames_.need();
   const std::string next = focus_next_pane(widgets_, direction, false);
-  if (next == "stage") workbench_.walk();
+  if (next == "stage") screen_.walk();
   if (!next.empty()) return;
   g.IO.ConfigFlags &= ~ImGuiConfigFlags_NavEnableKeyboard;
   g.NavDisableHighlight = true;

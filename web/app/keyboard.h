@@ -1,7 +1,7 @@
 #pragma once
 #include <vector>
 
-#include "web/app/workbench.h"
+#include "web/app/screen.h"
 #include "web/base/platform.h"
 #include "web/model/request.h"
 #include "web/model/run/open_run.h"
@@ -12,8 +12,8 @@ namespace netsplit {
 /// nodes, buttons and panes. key_lines() lists the keys.
 class Keyboard {
  public:
-  Keyboard(Platform& platform, RedrawSchedule& frames, OpenRun& run, Workbench& workbench, const WidgetLog& widgets)
-      : platform_(platform), frames_(frames), run_(run), workbench_(workbench), widgets_(widgets) {}
+  Keyboard(Platform& platform, RedrawSchedule& frames, OpenRun& run, Screen& screen, const WidgetLog& widgets)
+      : platform_(platform), frames_(frames), run_(run), screen_(screen), widgets_(widgets) {}
 
   /// Moves the focus into the picture, from the element before it (1) or after it (-1).
   void walk_in(int direction);
@@ -31,7 +31,7 @@ class Keyboard {
   Platform& platform_;
   RedrawSchedule& frames_;
   OpenRun& run_;
-  Workbench& workbench_;
+  Screen& screen_;
   const WidgetLog& widgets_;
   bool covered_ = false;  ///< a menu or a sheet was open when the last frame ended
   int walks_in_ = 0;      ///< the direction in which the focus enters the picture in the next frame

@@ -16,7 +16,6 @@
 #include "web/model/nodes/shown_node.h"
 #include "web/model/nodes/traffic.h"
 #include "web/model/run/story.h"
-#include "web/model/sweep/sweep_words.h"
 #include "web/views/common/log_marks.h"
 
 namespace netsplit {
@@ -150,9 +149,10 @@ std::string cuts_json(const World& world) {
   return out.done();
 }
 
-std::string sweep_json(const Sweeper& sweeper, const FigureLines& figures) {
+std::string sweep_json(const ActionContext& here) {
   List out;
-  for (const std::string& line : sweep_lines(sweeper, figures)) out.add_text(line);
+  if (here.tools.sweep_lines)
+    for (const std::string& line : here.tools.sweep_lines()) out.add_text(line);
   return out.done();
 }
 
@@ -192,7 +192,7 @@ void RecentEvents::follow(const Timeline& timeline, std::uint64_t changes) {
 }
 
 std::string mirror_json(const ActionContext& here, const RunVerdict& verdict, const RecentEvents& events,
-                        const FigureLines& figures, std::string_view notice) {
+                        std::string_view notice) {
   const Timeline& timeline = here.timeline;
   const World& world = timeline.world();
   const std::string speed = here.playback.unlimited() ? tr("as fast as possible") : format_speed(here.playback.speed());
@@ -213,8 +213,7 @@ std::string mirror_json(const ActionContext& here, const RunVerdict& verdict, co
                      to_json(heal_actions(world)), is_node ? to_json(actions_on_links(world, *chosen)) : "[]");
   out += fmt::format(R"(,"settings":{},"cures":{},"futures":{})", to_json(turning_actions(here)),
                      to_json(cure_actions(here)), to_json(future_actions(here)));
-  out += fmt::format(R"(,"sweep":{},"sweep_runs":{})", here.sweeper ? sweep_json(*here.sweeper, figures) : "[]",
-                     to_json(sweep_actions(here)));
+  out += fmt::format(R"(,"sweep":{},"sweep_runs":{})", sweep_json(here), to_json(sweep_actions(here)));
   out += fmt::format(R"(,"edges":{},"selection":{},"events":{},"all_events":{}}})", edges_json(here),
                      quoted_json(selection_text(timeline, here.selection)), events_json(timeline, events.that_matter()),
                      events_json(timeline, events.all()));

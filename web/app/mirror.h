@@ -3,7 +3,7 @@
 #include <vector>
 
 #include "web/model/actions/actions.h"
-#include "web/model/sweep/sweep_words.h"
+#include "web/model/run/story.h"
 
 namespace netsplit {
 
@@ -27,7 +27,7 @@ class RecentEvents {
 /// The whole scene in words, for screen readers: the scenario, its verdict, the time, the nodes, recent events and the
 /// available actions. web/page/mirror.js turns this JSON into elements. App::ask accepts every "id" in it.
 std::string mirror_json(const ActionContext& here, const RunVerdict& verdict, const RecentEvents& events,
-                        const FigureLines& figures, std::string_view notice);
+                        std::string_view notice);
 
 /// What is selected, in one line: said aloud when it changes. Empty when nothing is.
 std::string selection_line(const Timeline& timeline, const Selection& selection);

@@ -30,31 +30,35 @@ std::string answers_of(const LessonGuide& lesson) {
 }  // namespace
 
 std::string App::host_state() const {
-  const Timeline& t = run_.timeline();
+  const Timeline& t = session_.run.timeline();
   const auto milliseconds = [](Time at) { return static_cast<double>(at.count()) / 1e6; };
-  const Notice* notice = notifier_.notice();
+  const Notice* notice = session_.notifier.notice();
   constexpr const char* kTones[] = {"plain", "active", "waiting", "good", "bad"};
   return fmt::format(
       R"({{"scenario":{},"title":{},"time_ms":{},"end_ms":{},"playing":{},"seeking":{},"finished":{},"commands":{},)"
       R"("verdict":{{"tone":"{}","badge":{},"text":{}}},"height":{},"answers":{},"changes":{},"notice":{}}})",
-      quoted_json(run_.scenario().name), quoted_json(run_.scenario().title), milliseconds(t.world().now()),
-      milliseconds(t.furthest()), activities_.figure() ? activities_.figure()->playing() : run_.playback().playing(),
-      run_.seeking(), t.finished() && t.at_live_edge(), t.commands().size(),
-      kTones[static_cast<std::size_t>(run_.verdict().tone)], quoted_json(run_.verdict().badge),
-      quoted_json(run_.verdict().sentence), workbench_.liked_height(), answers_of(tutor_.lesson()), run_.changes(),
+      quoted_json(session_.run.scenario().name), quoted_json(session_.run.scenario().title),
+      milliseconds(t.world().now()), milliseconds(t.furthest()),
+      figures_.player() ? figures_.player()->playing() : session_.run.playback().playing(), session_.run.seeking(),
+      t.finished() && t.at_live_edge(), t.commands().size(),
+      kTones[static_cast<std::size_t>(session_.run.verdict().tone)], quoted_json(session_.run.verdict().badge),
+      quoted_json(session_.run.verdict().sentence), session_.screen.liked_height(), answers_of(session_.tutor.lesson()),
+      session_.run.changes(),
       quoted_json(notice ? notice->path + ": " + notice->text.substr(0, notice->text.find('\n')) : ""));
 }
 
 std::string App::probe(std::string_view what) const {
-  const Timeline& t = run_.timeline();
-  if (what == "moment") return fmt::format(R"({{"time_ns":{},"seeking":{}}})", t.world().now().count(), run_.seeking());
+  if (!session_.run.is_open()) return "{}";
+  const Timeline& t = session_.run.timeline();
+  if (what == "moment")
+    return fmt::format(R"({{"time_ns":{},"seeking":{}}})", t.world().now().count(), session_.run.seeking());
   if (what == "host") return host_state();
-  if (what == "text") return quoted_json(run_.scenario().text);
-  if (what == "gallery") return sheets_.listed();
+  if (what == "text") return quoted_json(session_.run.scenario().text);
+  if (what == "gallery") return session_.sheets.listed();
   if (what == "nodes") {
     std::string out;
     for (std::size_t i = 0; i < t.world().nodes(); ++i) {
-      const ImVec2 at = workbench_.node_position(node_id(i));
+      const ImVec2 at = session_.screen.node_position(node_id(i));
       const DescribedNode node = describe_node(t.world(), node_id(i));
       out += fmt::format("{}{}:{{\"x\":{},\"y\":{},\"standing\":{}}}", i ? "," : "",
                          quoted_json(t.world().host(node_id(i)).name), number(at.x), number(at.y),
@@ -62,28 +66,31 @@ std::string App::probe(std::string_view what) const {
     }
     return "{" + out + "}";
   }
-  if (what == "view") return workbench_.chosen_view() ? workbench_.chosen_view()->probe() : "{}";
+  if (what == "view") return session_.screen.chosen_view() ? session_.screen.chosen_view()->probe() : "{}";
   if (what == "widgets") {
     std::string out;
-    for (const WidgetLog::Entry& e : widgets_.shown()) {
+    for (const WidgetLog::Entry& e : session_.widgets.shown()) {
       out += fmt::format("{}{}:[{},{},{},{}]", out.empty() ? "" : ",", quoted_json(e.id), number(e.min.x),
                          number(e.min.y), number(e.max.x), number(e.max.y));
     }
     return "{" + out + "}";
   }
-  const Notice* notice = notifier_.notice();
+  const Notice* notice = session_.notifier.notice();
   return fmt::format(
       R"({{"scenario":{},"hash":"{}","records_hash":"{}","time_ns":{},"furthest_ns":{},"steps":{},"frames":{},"playing":{},"seeking":{},"resting":{},"live":{},)"
       R"("finished":{},"commands":{},"branches":{},"in_flight":{},"stopped":{},"thinned":{},"selection":{},"verdict":{},"notice":{},"hint":{},"dark":{},"speed":{},"sheet":{},"making":{},"beside":{},"reading":{},"drawing":{}}})",
-      quoted_json(run_.scenario().name), format_hash(t.hash()), format_hash(t.world().records_hash()),
-      t.world().now().count(), t.furthest().count(), t.world().steps(), drawn_, run_.playback().playing(),
-      run_.seeking(), !wants_frame(now_), t.at_live_edge(), t.finished(), t.commands().size(), t.branches().size(),
-      t.world().packets_in_flight(), t.stopped_because().has_value(), t.recorder().detailed_from() > 0,
-      run_.selection().what.index(), quoted_json(run_.verdict().sentence),
+      quoted_json(session_.run.scenario().name), format_hash(t.hash()), format_hash(t.world().records_hash()),
+      t.world().now().count(), t.furthest().count(), t.world().steps(), drawn_, session_.run.playback().playing(),
+      session_.run.seeking(), !wants_frame(session_.now), t.at_live_edge(), t.finished(), t.commands().size(),
+      t.branches().size(), t.world().packets_in_flight(), t.stopped_because().has_value(),
+      t.recorder().detailed_from() > 0, session_.run.selection().what.index(),
+      quoted_json(session_.run.verdict().sentence),
       quoted_json(notice ? notice->title + " " + notice->path + " " + notice->text : ""),
-      quoted_json(tutor_.first_steps().words(reader())), theme_.dark, run_.playback().speed(),
-      static_cast<int>(sheets_.shown()), futures_.progress().has_value(),
-      quoted_json(futures_.beside() ? futures_.beside()->words : ""), tutor_.lesson().active(), drawing_.on());
+      quoted_json(session_.tutor.first_steps().words(lessons_.reader())), session_.theme.dark,
+      session_.run.playback().speed(), static_cast<int>(session_.sheets.shown()),
+      session_.futures.progress().has_value(),
+      quoted_json(session_.futures.beside() ? session_.futures.beside()->words : ""), session_.tutor.lesson().active(),
+      session_.screen.is_drawing());
 }
 
 }  // namespace netsplit

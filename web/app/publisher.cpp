@@ -20,10 +20,9 @@ void Publisher::publish(double now, const OpenRun& run, std::string elements, co
   if (run.busy() && told_at_ >= 0 && now - told_at_ < kEvery) return;
   told_at_ = now;
   recent_.follow(run.timeline(), run.changes());
-  if (here.sweeper && here.sweeper->begun()) figures_.follow(*here.sweeper);
   const Notice* told = notifier_.notice();
   const std::string notice = told ? trf("Notice: {}. {} {}", told->title, told->path, told->text) : "";
-  std::string mirror = mirror_json(here, run.verdict(), recent_, figures_, notice);
+  std::string mirror = mirror_json(here, run.verdict(), recent_, notice);
   if (mirror == mirror_) return;
   mirror_ = std::move(mirror);
   platform_.set_mirror(mirror_);

@@ -26,7 +26,6 @@ class Publisher {
   Notifier& notifier_;
   Selection selected_;
   RecentEvents recent_;
-  FigureLines figures_;
   std::string lesson_;
   std::string mirror_;
   double told_at_ = kNever;

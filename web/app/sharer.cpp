@@ -7,9 +7,8 @@
 #include "core/text/json_text.h"
 #include "web/base/built_in.h"
 #include "web/base/words.h"
-#include "web/model/aws/own_ids.h"
+#include "web/model/nodes/own_ids.h"
 #include "web/model/run/story.h"
-#include "web/views/aws/aws_view.h"
 
 namespace netsplit {
 
@@ -41,22 +40,20 @@ Link Sharer::link_to_step() const {
 
 /// To the one under way, or else to the scenario's figure.
 Link Sharer::link_to_activity() const {
-  const auto link_with_moves = [&](const auto& activity) {
-    Link link = link_to(activity.scenario().text, activity.view());
-    const OpenRun::Checkpoint checkpoint = activity.checkpoint().value_or(OpenRun::Checkpoint{});
+  if (const Activity* activity = activities_.current()) {
+    Link link = link_to(activity->scenario().text, activity->view());
+    const OpenRun::Checkpoint checkpoint = activity->checkpoint().value_or(OpenRun::Checkpoint{});
     link.reached = checkpoint.at;
     link.records_hash = checkpoint.records_hash;
     return link;
-  };
-  if (const IncidentGame* game = activities_.incident()) return link_with_moves(*game);
-  if (const FigurePlayer* figure = activities_.figure()) return link_with_moves(*figure);
+  }
   return link_to(
       find_embedded(run_.scenario().name) || tutor_.lesson().active() ? tutor_.own_text() : run_.scenario().text,
       std::string(kFigureView));
 }
 
 void Sharer::follow_activity() {
-  if (activities_.incident() || (activities_.figure() && workbench_.choice().embed && !tutor_.lesson().active()))
+  if (activities_.is_game() || (activities_.is_figure() && screen_.choice().embed && !tutor_.lesson().active()))
     platform_.set_address_hash(plain_fragment());
 }
 
@@ -64,10 +61,10 @@ void Sharer::follow_activity() {
 /// the name is enough, so that an embed shows the figure of the latest edition.
 void Sharer::word_activity() {
   const Link link = link_to_activity();
-  const bool is_named = !activities_.incident() && !link.scenario_name.empty() && !link.seed && !link.mutation;
+  const bool is_named = !activities_.is_game() && !link.scenario_name.empty() && !link.seed && !link.mutation;
   const bool name_is_enough = is_named && link.view == kFigureView;
   const std::string base = platform_.base_address();
-  const std::string query = fmt::format("view={}{}", activities_.incident() ? kIncidentView : kFigureView,
+  const std::string query = fmt::format("view={}{}", activities_.is_game() ? kIncidentView : kFigureView,
                                         is_named ? "&scenario=" + link.scenario_name : "");
   const std::string fragment = name_is_enough && !link.has_hash() ? "" : encode_link(link, run_.scenario());
   shared_.copied.clear();
@@ -82,7 +79,7 @@ void Sharer::follow_step() {
 
 Link Sharer::link_with_view() {
   Link link = run_.link();
-  link.view = workbench_.words(run_.playback());
+  link.view = screen_.words(run_.playback());
   return link;
 }
 
@@ -94,7 +91,7 @@ std::string Sharer::fragment() {
 
 std::string Sharer::plain_fragment() const {
   Link link = run_.plain_link();
-  link.view = workbench_.words(run_.playback());
+  link.view = screen_.words(run_.playback());
   const std::string fragment = encode_link(activities_.scenario() ? link_to_activity() : link, run_.scenario());
   return fragment.empty() ? fragment : fragment.substr(1);
 }
@@ -103,11 +100,11 @@ void Sharer::share() {
   run_.playback().pause();
   const Link link = link_with_view();
   ShareChoice choice = shared_.choice;
-  choice.view = tutor_.lesson().active() ? kLessonView : workbench_.shown_view();
+  choice.view = tutor_.lesson().active() ? kLessonView : screen_.shown_view();
   if (tutor_.lesson().active()) choice.size = kEmbedSizes.size() - 1;
   const bool has_figure = figure_of(run_.scenario()).has_value();
   if (choice.scope == ShareScope::figure) choice.scope = ShareScope::view;
-  if (activities_.figure() || (has_figure && tutor_.lesson().active() && !workbench_.choice().embed))
+  if (activities_.is_figure() || (has_figure && tutor_.lesson().active() && !screen_.choice().embed))
     choice.scope = ShareScope::figure;
   shared_ = {.choice = choice,
              .records_hash = link.records_hash,
@@ -121,7 +118,7 @@ void Sharer::share() {
     if (std::holds_alternative<command::Tell>(placed.command))
       carried += quoted_json(tell(run_.timeline(), placed.command));
   warnings_ = {aws_view::warning_of_ids(carried)};
-  if (!workbench_.aws_view().files().empty())
+  if (screen_.tools().holds_aws_files())
     warnings_.emplace_back(tr(
         "Your AWS files stay in this page, since templates may hold secrets. No link, embed or saved run has them."));
   std::erase(warnings_, "");
@@ -141,7 +138,7 @@ std::string Sharer::address() {
 
 /// Writes the link and the embed code for the chosen options.
 void Sharer::word() {
-  if (activities_.incident() || shared_.choice.scope == ShareScope::figure) return word_activity();
+  if (activities_.is_game() || shared_.choice.scope == ShareScope::figure) return word_activity();
   Link link = link_;
   const ShareScope scope = shared_.choice.scope;
   if (scope == ShareScope::run) link.at = Time{};

@@ -4,8 +4,8 @@
 
 #include "core/link/link.h"
 #include "web/app/activities.h"
+#include "web/app/screen.h"
 #include "web/app/tutor.h"
-#include "web/app/workbench.h"
 #include "web/base/platform.h"
 #include "web/model/request.h"
 #include "web/model/run/open_run.h"
@@ -15,14 +15,9 @@ namespace netsplit {
 /// Makes links to the open run, and the share sheet's information about them.
 class Sharer {
  public:
-  Sharer(Platform& platform, Notifier& notifier, OpenRun& run, const Workbench& workbench, const Tutor& tutor,
+  Sharer(Platform& platform, Notifier& notifier, OpenRun& run, const Screen& screen, const Tutor& tutor,
          const Activities& activities)
-      : platform_(platform),
-        notifier_(notifier),
-        run_(run),
-        workbench_(workbench),
-        tutor_(tutor),
-        activities_(activities) {}
+      : platform_(platform), notifier_(notifier), run_(run), screen_(screen), tutor_(tutor), activities_(activities) {}
 
   /// What the sheet offers, made by the last share().
   const SharedRun& shared() const { return shared_; }
@@ -42,6 +37,7 @@ class Sharer {
   static std::optional<int> step_of(const Link& link);
   /// Such a link in the address follows the reader through the lesson, so that a reload keeps the step.
   void note_step_in_address(bool is_there = true) { step_in_address_ = is_there; }
+  bool has_step_in_address() const { return step_in_address_; }
   void follow_step();
   /// The address follows a game, and an embedded figure, so that a reload loses nothing.
   void follow_activity();
@@ -61,7 +57,7 @@ class Sharer {
   Platform& platform_;
   Notifier& notifier_;
   OpenRun& run_;
-  const Workbench& workbench_;
+  const Screen& screen_;
   const Tutor& tutor_;
   const Activities& activities_;
   bool step_in_address_ = false;

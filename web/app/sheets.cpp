@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "web/base/words.h"
-#include "web/views/draw/new_sheet.h"
+#include "web/views/sheets/sheets.h"
 
 namespace netsplit {
 
@@ -30,27 +30,27 @@ const char* Sheets::words_for(Sheet sheet) {
   return sheet == Sheet::none ? "" : tr(kWords[static_cast<std::size_t>(sheet) - 1]);
 }
 
+bool Sheets::draws(Sheet sheet) {
+  return sheet == Sheet::none || sheet == Sheet::gallery || sheet == Sheet::share || sheet == Sheet::about ||
+         sheet == Sheet::palette;
+}
+
+void Sheets::restore(const State& state) {
+  show(state.shown);
+  if (shown_ == Sheet::gallery) gallery_.go_to(state.place_in_gallery);
+}
+
 void Sheets::show(Sheet sheet) {
-  if (sheet == Sheet::sessions) return show_sessions({});
-  // If the platform has an editor, the scenario text opens there.
-  if (sheet == Sheet::source && platform_.edit(run_.scenario().name, run_.scenario().text)) return;
   shown_ = sheet;
   if (sheet == Sheet::gallery || (sheet == Sheet::palette && !options_.embed)) open_gallery();
   if (sheet == Sheet::palette) {
-    gallery_.refresh();
+    if (!options_.embed) gallery_.refresh();
     palette_.begin();
   }
-  if (sheet == Sheet::figure) figure_.open(run_.scenario(), run_.world());
   if (sheet == Sheet::share) sharer_.share();
   if (sheet != Sheet::homework) return;
   open_gallery();  // Homework is picked from its lessons.
   gallery_.refresh();
-}
-
-void Sheets::show_sessions(const std::string& script) {
-  if (platform_.show_sessions(script)) return close();
-  sessions_.open(script);
-  shown_ = Sheet::sessions;
 }
 
 /// An embed stores nothing, so its gallery reads nothing from storage.
@@ -62,17 +62,11 @@ void Sheets::open_gallery() {
 void Sheets::draw(const PanelContext& context, const ActionContext& here) {
   bool open = true;
   switch (shown_) {
-    case Sheet::none:
-    case Sheet::homework: return;  // The app draws it.
     case Sheet::gallery: gallery_.draw(context, options_.reduced_motion, open); break;
-    case Sheet::share: draw_share(context, sharer_.shared(), sharer_.warnings(), workbench_.all_views(), open); break;
-    case Sheet::exporting: draw_export(context, exporter_.offer(), open); break;
-    case Sheet::source: draw_source(context, open); break;
+    case Sheet::share: draw_share(context, sharer_.shared(), sharer_.warnings(), screen_.all_views(), open); break;
     case Sheet::about: draw_about(context, open); break;
-    case Sheet::fresh: draw_new(context, open); break;
-    case Sheet::sessions: sessions_.draw(context, open); break;
-    case Sheet::figure: figure_.draw(context, open); break;
     case Sheet::palette: palette_.draw(context, all_actions(here), here.scenarios, open); break;
+    default: break;
   }
   if (!open) close();
 }

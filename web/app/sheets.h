@@ -3,28 +3,21 @@
 #include <string>
 #include <string_view>
 
-#include "web/app/exporter.h"
 #include "web/app/sharer.h"
 #include "web/model/actions/actions.h"
-#include "web/views/figure/figure_sheet.h"
 #include "web/views/gallery/gallery.h"
 #include "web/views/sheets/palette.h"
-#include "web/views/sheets/sessions_sheet.h"
 
 namespace netsplit {
 
 /// The sheets that lie over everything, one at a time.
 class Sheets {
  public:
-  Sheets(Platform& platform, const AppOptions& options, const OpenRun& run, const Workbench& workbench, Sharer& sharer,
-         const Exporter& exporter)
-      : platform_(platform),
-        options_(options),
-        run_(run),
-        workbench_(workbench),
-        sharer_(sharer),
-        exporter_(exporter) {}
+  Sheets(Platform& platform, const AppOptions& options, const Screen& screen, Sharer& sharer)
+      : platform_(platform), options_(options), screen_(screen), sharer_(sharer) {}
 
+  /// False for a sheet that a feature of the workbench draws.
+  static bool draws(Sheet sheet);
   /// The sheet of this name: gallery, share, source, about, export, palette, new, sessions, homework or figure. Sheet::none for any other name.
   static Sheet called(std::string_view name);
   /// The sheet's name at the beginning of a sentence.
@@ -32,8 +25,6 @@ class Sheets {
   Sheet shown() const { return shown_; }
   bool any() const { return shown_ != Sheet::none; }
   void show(Sheet sheet);
-  /// Shows a session script and its answers; without one, the last that was shown.
-  void show_sessions(const std::string& script);
   void close() { shown_ = Sheet::none; }
   void draw(const PanelContext& context, const ActionContext& here);
 
@@ -50,20 +41,23 @@ class Sheets {
   /// Called when the WebGL context, and all its objects, were lost.
   void forget_pictures() { gallery_.forget_pictures(); }
 
+  struct State {
+    Sheet shown = Sheet::none;
+    std::string place_in_gallery;
+  };
+  State state() const { return {shown_, shown_ == Sheet::gallery ? gallery_.place() : std::string()}; }
+  void restore(const State& state);
+
  private:
   void open_gallery();
 
   Platform& platform_;
   const AppOptions& options_;
-  const OpenRun& run_;
-  const Workbench& workbench_;
+  const Screen& screen_;
   Sharer& sharer_;
-  const Exporter& exporter_;
   Sheet shown_ = Sheet::none;
   Gallery gallery_{platform_};
   PalettePanel palette_;
-  SessionsSheet sessions_;
-  FigureSheet figure_;
 };
 
 }  // namespace netsplit

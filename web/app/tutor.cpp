@@ -14,7 +14,6 @@
 #include "core/scenario/slider_field.h"
 #include "web/base/words.h"
 #include "web/model/lesson/lesson_words.h"
-#include "web/views/gallery/gallery.h"
 
 namespace netsplit {
 namespace {
@@ -34,8 +33,8 @@ void Tutor::open() {
   speed_before_.reset();
   speed_outside_pace_.reset();
   has_action_settings_ = false;
-  workbench_.forget_step_view();
-  if (lesson_.active() && !options_.embed) platform_.keep(kOpenLesson, {});
+  screen_.forget_step_view();
+  if (lesson_.active() && !options_.embed) storage_.keep(kOpenLesson, {});
   const std::string_view other = other_part_of(scenario.name);
   std::erase_if(in_embed_, [&](const auto& part) {
     return other.empty() || (part.first != other && part.first != scenario.name);
@@ -43,6 +42,40 @@ void Tutor::open() {
   stored_progress_ = scenario.lesson ? kept(scenario.name) : "";
   lesson_.open(scenario, stored_progress_, other.empty() ? "" : kept(other));
   if (options_.embed || options_.view == "lesson") lesson_.offer();  // The author of the address has chosen it.
+}
+
+Tutor::State Tutor::state() const {
+  return {.lesson = lesson_.state(),
+          .in_embed = in_embed_,
+          .first_steps = first_steps_.step(),
+          .commands_before = run_.text_of(commands_before_),
+          .goal_begins = goal_begins_,
+          .speed_before = speed_before_,
+          .speed_outside_pace = speed_outside_pace_,
+          .has_action_settings = has_action_settings_,
+          .answered_here = answered_here_,
+          .said = said_,
+          .plays_to_goal_until = run_.end_of_play_until()};
+}
+
+void Tutor::restore(const State& state) {
+  in_embed_ = state.in_embed;
+  if (options_.embed && lesson_.lesson()) {  // The other part's progress was not there when the lesson was opened.
+    const std::string_view other = other_part_of(run_.scenario().name);
+    stored_progress_ = kept(run_.scenario().name);
+    if (!other.empty()) lesson_.restore_other_part(kept(other));
+  }
+  lesson_.restore(state.lesson);
+  first_steps_.go_to(state.first_steps);
+  commands_before_ = OpenRun::commands_in(state.commands_before);
+  commands_seen_ = run_.timeline().commands().size();
+  goal_begins_ = state.goal_begins;
+  speed_before_ = state.speed_before;
+  speed_outside_pace_ = state.speed_outside_pace;
+  has_action_settings_ = state.has_action_settings;
+  answered_here_ = state.answered_here;
+  said_ = state.said;
+  if (state.plays_to_goal_until) run_.play_until([this] { return has_reached_goal(); }, state.plays_to_goal_until);
 }
 
 std::optional<Expected<Scenario>> Tutor::run_for(const request::Learn& asked) const {
@@ -69,14 +102,14 @@ std::optional<Expected<Scenario>> Tutor::run_for(const request::Learn& asked) co
 }
 
 std::string Tutor::kept(std::string_view scenario) const {
-  if (!options_.embed) return platform_.kept(Gallery::place_of_lesson(std::string(scenario)));
+  if (!options_.embed) return storage_.kept(place_of_lesson(std::string(scenario)));
   for (const auto& part : in_embed_)
     if (part.first == scenario) return part.second;
   return {};
 }
 
 void Tutor::keep(std::string_view scenario, std::string progress) {
-  if (!options_.embed) return platform_.keep(Gallery::place_of_lesson(std::string(scenario)), progress);
+  if (!options_.embed) return storage_.keep(place_of_lesson(std::string(scenario)), progress);
   std::erase_if(in_embed_, [&](const auto& part) { return part.first == scenario; });
   in_embed_.emplace_back(scenario, std::move(progress));
 }
@@ -88,8 +121,8 @@ void Tutor::keep() {
   keep(name, lesson_.progress().to_text(*lesson_.lesson()));
   stored_progress_ = kept(name);
   if (options_.embed) return;
-  platform_.keep(Gallery::kLastLesson, run_.scenario().name);
-  platform_.keep(kOpenLesson, lesson_.active() ? run_.scenario().name : std::string());
+  storage_.keep(kLastLesson, run_.scenario().name);
+  storage_.keep(kOpenLesson, lesson_.active() ? run_.scenario().name : std::string());
 }
 
 std::optional<Request> Tutor::request_for(std::string_view action, std::string_view text) const {
@@ -129,7 +162,7 @@ void Tutor::begin_at(int step) {
 }
 
 void Tutor::come_back() {
-  if (options_.embed || lesson_.progress().step < 0 || platform_.kept(kOpenLesson) != run_.scenario().name) return;
+  if (options_.embed || lesson_.progress().step < 0 || storage_.kept(kOpenLesson) != run_.scenario().name) return;
   handle({request::Learn::What::go, lesson_.progress().step, {}});
 }
 
@@ -228,7 +261,7 @@ void Tutor::watch() {
   const Time from = run_.world().now() < end ? run_.world().now() : step.at.value_or(end);
   if (const double span = std::chrono::duration<double>(end - from).count(); span > 0 && step.pace.empty())
     use_speed(std::clamp(run_.playback().speed(), span / kMostSeconds, span / kLeastSeconds));
-  workbench_.show_stage_over_static_view();
+  screen_.show_stage_over_static_view();
   run_.watch(step.at, end);
 }
 
@@ -241,13 +274,13 @@ void Tutor::enter_step() {
   if (const auto speed = std::exchange(speed_outside_pace_, std::nullopt)) run_.playback().set_speed(*speed);
   if (const auto speed = std::exchange(speed_before_, std::nullopt)) run_.playback().set_speed(*speed);
   if (lesson_.at_verdict()) {
-    workbench_.begin_step({});
+    screen_.begin_step({});
     const char* over = lesson_.steps_after() > 0 ? tr("The first part is over. ") : tr("The lesson is over. ");
     return notifier_.say(over + plain_lesson_text(verdict_words(lesson_)));
   }
   if (has_action_settings_ || !lesson_.step().settings.empty()) use_settings(nullptr);
   announce_step();
-  workbench_.begin_step(lesson_.step().view);
+  screen_.begin_step(lesson_.step().view);
   show_step();
 }
 
@@ -258,7 +291,7 @@ void Tutor::repeat_earlier_steps() {
   if (lesson_.steps() == 0 || !run_.timeline().commands().empty()) return;
   const std::vector<LessonStep>& steps = lesson_.lesson()->steps;
   const auto shown = static_cast<std::size_t>(lesson_.progress().step);
-  if (lesson_.at_verdict()) workbench_.begin_step(steps.back().view);
+  if (lesson_.at_verdict()) screen_.begin_step(steps.back().view);
   std::size_t first = std::min(shown, steps.size() - 1);
   while (first > 0 && !steps[first].at) --first;
   if (first == shown) return;
@@ -294,7 +327,7 @@ void Tutor::show_step() {
   const LessonStep& step = lesson_.step();
   if (step.speed > 0) run_.playback().set_speed(step.speed);
   if (index_of(step.focus) < run_.world().nodes()) run_.selection().node(step.focus);
-  workbench_.ignore_selection(run_.selection());
+  screen_.ignore_selection(run_.selection());
   if (step.at) {
     run_.show_script(*step.at);
     notifier_.dismiss();  // It is about another moment, or about a change that the reader did not make.

@@ -6,9 +6,9 @@
 #include <utility>
 #include <vector>
 
+#include "web/app/lesson_screen.h"
+#include "web/app/lesson_storage.h"
 #include "web/app/step_replay.h"
-#include "web/app/workbench.h"
-#include "web/base/platform.h"
 #include "web/model/lesson/first_steps.h"
 #include "web/model/lesson/lesson_guide.h"
 #include "web/model/request.h"
@@ -17,16 +17,16 @@
 namespace netsplit {
 
 /// Tells the reader what to do next: with first steps on a first visit, and with the scenario's lesson. A lesson's
-/// steps move the run and the workbench to what they refer to. Progress is stored for the next visit, except in embeds.
+/// steps move the run and the screen to what they refer to. Progress is stored for the next visit, except in embeds.
 class Tutor {
  public:
   /// `rerun` replaces the run with one of the same lesson, and then calls take_up().
-  Tutor(Platform& platform, Notifier& notifier, OpenRun& run, Workbench& workbench, const AppOptions& options,
+  Tutor(LessonStorage& storage, Notifier& notifier, OpenRun& run, LessonScreen& screen, const AppOptions& options,
         std::function<void(Scenario)> rerun)
-      : platform_(platform),
+      : storage_(storage),
         notifier_(notifier),
         run_(run),
-        workbench_(workbench),
+        screen_(screen),
         options_(options),
         rerun_(std::move(rerun)) {}
 
@@ -70,6 +70,28 @@ class Tutor {
   void measure_anew() { lesson_.measure_anew(); }
   /// Something is being measured for the lesson: the next frames are needed.
   bool working() const { return measuring_ || pending_ || replay_.active(); }
+  /// It is taking the run to a step, or to the moment of an action.
+  bool is_steering() const { return pending_ || replay_.active(); }
+
+  /// What another program needs to go on with the lesson. The fields are the members of the same names.
+  struct State {
+    LessonGuide::State lesson;
+    std::vector<std::pair<std::string, std::string>> in_embed;
+    FirstSteps::Step first_steps{};
+    std::string commands_before;
+    Time goal_begins{};
+    std::optional<double> speed_before;
+    std::optional<double> speed_outside_pace;
+    bool has_action_settings = false;
+    bool answered_here = false;
+    std::string said;
+    std::optional<Time>
+        plays_to_goal_until;  ///< kForever for no limit; nothing unless the run plays until the goal is reached
+  };
+  /// REQUIRES: it is not steering.
+  State state() const;
+  /// REQUIRES: the same run has been restored.
+  void restore(const State& state);
 
  private:
   std::string kept(std::string_view scenario) const;
@@ -94,11 +116,12 @@ class Tutor {
   void try_again();
   void start_clock();
   void announce_goal();
+  bool has_reached_goal();
 
-  Platform& platform_;
+  LessonStorage& storage_;
   Notifier& notifier_;
   OpenRun& run_;
-  Workbench& workbench_;
+  LessonScreen& screen_;
   const AppOptions& options_;
   std::function<void(Scenario)> rerun_;
   LessonGuide lesson_;

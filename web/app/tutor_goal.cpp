@@ -78,17 +78,19 @@ void Tutor::play_after_action(int number) {
   const auto after = [&](double seconds) {
     return now + Duration{std::llround(seconds * run_.playback().speed() * 1e9)};
   };
-  const auto reached = [this] {
-    if (!lesson_.check_goal(run_.timeline())) return false;
-    announce_goal();
-    return true;
-  };
+  const auto reached = [this] { return has_reached_goal(); };
   if (run_.world().taken_over()) return;  // Nothing happens by itself.
   if (reached()) return run_.play_until(nullptr, after(kSecondsAfterInstantGoal));
   if (const GoalAction* wrong = lesson_.distractor())
     return run_.play_until(reached, wrong->to.value_or(goal.after > now ? goal.after : after(kSecondsAfterDistractor)));
   const GoalAction* next = lesson_.next_action();
   run_.play_until(reached, next && next->at >= now ? next->at : std::nullopt);
+}
+
+bool Tutor::has_reached_goal() {
+  if (!lesson_.check_goal(run_.timeline())) return false;
+  announce_goal();
+  return true;
 }
 
 void Tutor::announce_goal() {

@@ -21,7 +21,7 @@ class Platform {
   virtual ~Platform() = default;
   /// Puts text on the clipboard. The result arrives at App::copied.
   virtual void copy(const std::string& text) = 0;
-  /// Lets the reader choose a file. Its content arrives at App::open_text.
+  /// Lets the reader choose a file. Its content arrives at Workbench::open_anything.
   virtual void choose_file() = 0;
   /// Lets the reader change a scenario's text, and run it. False where the platform has no editor of its own.
   virtual bool edit(const std::string& name, const std::string& text) {
@@ -34,7 +34,7 @@ class Platform {
   /// Tells the editor that a run with another text than the drawn one has begun. It then says that it does not show what is running.
   virtual void text_runs(const std::string& text) { static_cast<void>(text); }
   virtual void save_file(const std::string& name, const std::string& text) = 0;
-  /// Starts recording a video of the frames. Progress arrives at App::filmed. False when this platform cannot record.
+  /// Starts recording a video of the frames. Progress arrives at Exporter::filmed. False when this platform cannot record.
   virtual bool can_film() const { return false; }
   virtual void begin_film(const std::string& name) { static_cast<void>(name); }
   /// Adds the frame being drawn to the video. `share` is the progress, and `part` the recorded area: left, top, width
@@ -63,12 +63,12 @@ class Platform {
   /// How many workers can run trials in parallel with the app; 0 where there are none.
   virtual unsigned workers() const { return 0; }
   /// Replaces the running workers with one for each share. An idle worker may take the next share. Results arrive at
-  /// App::swept, and errors at App::sweep_failed.
+  /// Sweeps::take, and errors at Sweeps::fail.
   virtual void begin_sweep(const std::vector<SweepShare>& shares) { static_cast<void>(shares); }
   /// Stops all workers at once. Results that they have not reported yet are lost.
   virtual void end_sweep() {}
   /// Replaces the worker for drawings by one with this job (model/draw/design_job.h); an empty job only ends it. Its reports arrive
-  /// at App::design_reported. False where there are no workers.
+  /// at Challenges::take_report. False where there are no workers.
   virtual bool run_design_job(const std::string& /*job*/) { return false; }
   /// Moves the keyboard focus to the element after (1) or before (-1) the picture. False when there is none.
   virtual bool leave(int direction) { return static_cast<void>(direction), false; }
@@ -78,6 +78,10 @@ class Platform {
   virtual void set_full_screen(bool full) { static_cast<void>(full); }
   /// Opens the platform's own dialog for session scripts, with this script unless it is empty. False where it has none.
   virtual bool show_sessions(const std::string& script) { return static_cast<void>(script), false; }
+  /// Asks for a file of the site that missing_files names (core/scenario/built_in.h). App::fetched is called when it is there.
+  virtual void fetch(const std::string& /*path*/) {}
+  /// The player lacks something. It goes on until the workbench has been loaded, which then calls App::hand_over.
+  virtual void need_workbench() {}
   /// Opens the editor of lessons. False where there is none.
   virtual bool edit_lesson() { return false; }
   /// The same for the open scenario's program. Unless it `insists`, another editor that is open stays.

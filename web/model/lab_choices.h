@@ -4,12 +4,12 @@
 #include <vector>
 
 #include "web/model/request.h"
+#include "web/model/view_ids.h"
 
 namespace netsplit {
 
 /// The scenario that the gallery leads to, and the view that shows its table.
 inline constexpr std::string_view kLabScenario = "agreement/side_by_side";
-inline constexpr std::string_view kLabView = "compare";
 
 /// One row of switches of a comparison.
 struct LabChoice {

@@ -1,5 +1,6 @@
 #pragma once
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <variant>
 
@@ -51,6 +52,17 @@ struct SwitchBranch {
 };
 struct Open {
   std::string scenario;
+};
+/// Opens what the page's address names.
+struct OpenAddress {
+  std::string link;         ///< empty unless the fragment is one
+  std::string scenario;     ///< empty, like `link`, for the home screen
+  std::optional<int> step;  ///< of its lesson, from 1; 0 for the workbench
+  bool revisited = false;   ///< by a reload, or through the history
+};
+/// The Action with this id, which the player does not have.
+struct Perform {
+  std::string action;
 };
 struct OpenFile {};
 struct SaveFile {};
@@ -227,7 +239,8 @@ using AnyRequest = std::variant<
     request::OpenTrial, request::NewSystem, request::Draw, request::ToFirstFault, request::AddMonitoring, request::Undo,
     request::Redo, request::ToggleTheme, request::TextSize, request::DismissNotice, request::DismissFirstSteps,
     request::TogglePresenting, request::OpenSample, request::Homework, request::OpenManual, request::WriteLesson,
-    request::WriteCode, request::OpenTextView, request::ChangeSetting, request::UseFigure, request::OnCall>;
+    request::WriteCode, request::OpenTextView, request::ChangeSetting, request::UseFigure, request::OnCall,
+    request::OpenAddress, request::Perform>;
 
 class Request : public AnyRequest {
  public:

@@ -11,8 +11,8 @@
 //   netsplit_sessions(script, products, levels)  the answers to a session script, as JSON
 //   netsplit_drill_group(text)           what this file is to a drill; empty when it starts no drill
 //   netsplit_write(text)                 a text was typed that can run; 1 when that is the system that is drawn
-//   netsplit_code_*          for the editor of code: web/app/app.h
-//   netsplit_authoring(), netsplit_write_lesson(title, lesson, scripts_faults)  for the editor of lessons: web/app/app.h
+//   netsplit_code_*          for the editor of code: web/workbench/own_code.h
+//   netsplit_authoring(), netsplit_write_lesson(title, lesson, scripts_faults)  for the editor of lessons: web/workbench/authoring.h
 //   netsplit_learn(action, text)         something was pressed in the lesson's elements
 //   netsplit_film(what, words)           how it goes with a film: ready, refused, cancelled or saved
 //   netsplit_swept(worker, lines)        results that a sweep's worker has made

@@ -67,7 +67,7 @@ std::vector<std::string> outcomes(bool by_key) {
                       {"play", {ImGuiKey_Space}},
                       {"about", {}, '?'}};
   Desk desk;
-  REQUIRE(desk.app->open_anything(kSmall, "small.json"));
+  REQUIRE(desk.app->files().open_anything(kSmall, "small.json"));
   desk.rest();
   desk.app->ask("select.s2");
   desk.rest();
@@ -101,7 +101,7 @@ TEST_CASE("each key does what the action does that it stands beside in the palet
 
 TEST_CASE("outside the picture nothing can be asked for but what can be asked for from here") {
   Desk desk;
-  REQUIRE(desk.app->open_anything(kSmall, "small.json"));
+  REQUIRE(desk.app->files().open_anything(kSmall, "small.json"));
   desk.rest();
   const std::string before = desk.state("hash");
   for (const char* nonsense : {"", "crash", "crash.nobody", "restart.s1", "seek.-5", "seek.", "seek.1x", "open.../etc"})
@@ -121,7 +121,7 @@ TEST_CASE("outside the picture nothing can be asked for but what can be asked fo
 
 TEST_CASE("the palette is opened by its keys, finds what is typed, and does it") {
   Desk desk;
-  REQUIRE(desk.app->open_anything(kSmall, "small.json"));
+  REQUIRE(desk.app->files().open_anything(kSmall, "small.json"));
   desk.rest();
   ImGui::GetIO().AddKeyEvent(ImGuiMod_Ctrl, true);
   desk.press(ImGuiKey_K);
@@ -150,7 +150,7 @@ TEST_CASE("the size of text is kept until the next visit, and an embed knows not
   page.notes["text_size"] = "140";
   Desk desk({}, &page);
   CHECK(desk.app->text_scale() == 1.4f);
-  REQUIRE(desk.app->open_anything(kSmall, "small.json"));
+  REQUIRE(desk.app->files().open_anything(kSmall, "small.json"));
   desk.rest();
   desk.app->ask("text_larger");
   desk.rest();
@@ -240,11 +240,11 @@ TEST_CASE("what is no scenario is refused in words, and the run stays") {
   desk.rest();
   const std::string before = desk.state("hash");
   const std::string picture{"\x89PNG\r\n\x1a\n\0\0\0\rIHDR{", 17};
-  CHECK_FALSE(desk.app->open_anything(picture, "holiday.png"));
+  CHECK_FALSE(desk.app->files().open_anything(picture, "holiday.png"));
   CHECK(has(desk.state("notice"), "holiday.png"));
   CHECK(has(desk.state("notice"), "is not text"));
   CHECK(has(desk.state("notice"), "stays as it was"));
-  CHECK_FALSE(desk.app->open_anything(" \n", "empty.json"));
+  CHECK_FALSE(desk.app->files().open_anything(" \n", "empty.json"));
   CHECK(has(desk.state("notice"), "found no text"));
   desk.app->refuse("two files", "found several");
   CHECK(has(desk.state("notice"), "found several"));
@@ -255,30 +255,31 @@ TEST_CASE("what is no scenario is refused in words, and the run stays") {
 
 TEST_CASE("a scenario in YAML is opened like one in JSON") {
   Desk desk;
-  REQUIRE(
-      desk.app->open_anything("# v1.0\nversion: 1\nnodes:\n  - name: s1..s3\n    role: raft.server\n", "mine.yaml"));
+  REQUIRE(desk.app->files().open_anything("# v1.0\nversion: 1\nnodes:\n  - name: s1..s3\n    role: raft.server\n",
+                                          "mine.yaml"));
   desk.rest();
   CHECK(desk.state("scenario") == "mine");
-  CHECK_FALSE(desk.app->open_anything("version: 1\nnodes:\n\t- name: s1\n", "tabs.yaml"));
+  CHECK_FALSE(desk.app->files().open_anything("version: 1\nnodes:\n\t- name: s1\n", "tabs.yaml"));
   CHECK(has(desk.state("notice"), "line 3"));
 }
 
 TEST_CASE("a file that is opened takes the place of a link in the address") {
   Desk desk;
-  REQUIRE(desk.app->open_anything(kSmall, "small.json"));
+  REQUIRE(desk.app->files().open_anything(kSmall, "small.json"));
   CHECK(desk.page.hash.empty());
 }
 
 TEST_CASE("an edited file is read again and says so; a bad edit keeps the run") {
   Desk desk;
-  REQUIRE(desk.app->open_anything(kSmall, "small.json"));
+  REQUIRE(desk.app->files().open_anything(kSmall, "small.json"));
   desk.rest(2000);
   const std::string before = desk.state("hash");
-  CHECK_FALSE(desk.app->reopen(R"({"version": 1, "nodes": [{"name": "s1", "role": "raft.sever"}]})", "small.json"));
+  CHECK_FALSE(
+      desk.app->files().reopen(R"({"version": 1, "nodes": [{"name": "s1", "role": "raft.sever"}]})", "small.json"));
   desk.rest();
   CHECK(has(desk.state("notice"), "/nodes/0/role"));
   CHECK(desk.state("hash") == before);
-  CHECK(desk.app->reopen(kSmall, "small.json"));
+  CHECK(desk.app->files().reopen(kSmall, "small.json"));
   desk.rest();
   CHECK(has(desk.state("notice"), "Read again"));
   desk.rest(120);
@@ -287,7 +288,7 @@ TEST_CASE("an edited file is read again and says so; a bad edit keeps the run") 
 
 TEST_CASE("what was typed and clicked faster than frames are drawn is taken in before the app rests") {
   Desk desk;
-  REQUIRE(desk.app->open_anything(kSmall, "small.json"));
+  REQUIRE(desk.app->files().open_anything(kSmall, "small.json"));
   desk.rest(10);
   REQUIRE_FALSE(desk.app->wants_frame(desk.seconds));
   for (int i = 0; i < 5; ++i) {
@@ -301,7 +302,7 @@ TEST_CASE("what was typed and clicked faster than frames are drawn is taken in b
 
 TEST_CASE("the page behind a sheet is as dark as it gets before the app rests") {
   Desk desk;
-  REQUIRE(desk.app->open_anything(kSmall, "small.json"));
+  REQUIRE(desk.app->files().open_anything(kSmall, "small.json"));
   desk.rest(10);
   desk.click("top.share");
   for (int i = 0; i < 500 && desk.app->wants_frame(desk.seconds); ++i) desk.frame();
@@ -315,7 +316,7 @@ TEST_CASE("a loop without delay ends the run with a notice, and another scenario
   Desk desk;
   // Natively it is the million events at one moment that ends it.
   const std::string limit = fmt::format(R"(, "limits": {{"events": {}}}}})", thorough(50'000'000, 50'000));
-  REQUIRE(desk.app->open_anything(std::string(kLoop, std::strlen(kLoop) - 1) + limit, "loop.json"));
+  REQUIRE(desk.app->files().open_anything(std::string(kLoop, std::strlen(kLoop) - 1) + limit, "loop.json"));
   desk.press(ImGuiKey_Space);
   for (int i = 0; i < 20'000 && desk.state("stopped") == "false"; ++i) desk.frame();
   desk.rest();
@@ -337,7 +338,7 @@ TEST_CASE("a loop without delay ends the run with a notice, and another scenario
 
 TEST_CASE("what is done in the past begins another future, and one can go back and forth between the two") {
   Desk desk;
-  REQUIRE(desk.app->open_anything(kSmall, "small.json"));
+  REQUIRE(desk.app->files().open_anything(kSmall, "small.json"));
   desk.run_to(0.9f);
   const std::string whole = desk.state("hash");
   const std::string end = desk.state("furthest_ns");
@@ -375,7 +376,7 @@ TEST_CASE("what is done in the past begins another future, and one can go back a
 
 TEST_CASE("going over to another future keeps the moment that was looked at") {
   Desk desk;
-  REQUIRE(desk.app->open_anything(kSmall, "small.json"));
+  REQUIRE(desk.app->files().open_anything(kSmall, "small.json"));
   desk.scrub_to(0.9f);
   desk.scrub_to(0.3f);
   desk.crash("s1");
@@ -391,7 +392,7 @@ TEST_CASE("going over to another future keeps the moment that was looked at") {
 
 TEST_CASE("what was done is taken back and done again, to the same runs as before") {
   Desk desk;
-  REQUIRE(desk.app->open_anything(kSmall, "small.json"));
+  REQUIRE(desk.app->files().open_anything(kSmall, "small.json"));
   desk.scrub_to(0.5f);
   desk.scrub_to(0.2f);
   desk.crash("s1");
@@ -425,7 +426,7 @@ TEST_CASE("what was done is taken back and done again, to the same runs as befor
 
 TEST_CASE("a link to the whole run begins at its start, one to this moment or this view at the moment looked at") {
   Desk desk;
-  REQUIRE(desk.app->open_anything(kSmall, "small.json"));
+  REQUIRE(desk.app->files().open_anything(kSmall, "small.json"));
   desk.run_to(0.9f);
   const std::string end = desk.state("furthest_ns");
   const std::string hash = desk.state("records_hash");
@@ -453,7 +454,7 @@ TEST_CASE("a link to the whole run begins at its start, one to this moment or th
 
 TEST_CASE("the embed code says what was chosen, and a saved run opens again as the very same one") {
   Desk desk;
-  REQUIRE(desk.app->open_anything(kSmall, "small.json"));
+  REQUIRE(desk.app->files().open_anything(kSmall, "small.json"));
   desk.scrub_to(0.6f);
   desk.crash("s2");
   const std::string hash = desk.state("hash");
@@ -469,7 +470,7 @@ TEST_CASE("the embed code says what was chosen, and a saved run opens again as t
   REQUIRE(desk.page.saved.count("small.netsplit") == 1);
   const std::string file = desk.page.saved["small.netsplit"];
   REQUIRE(desk.app->open_named("raft/steady_state"));
-  REQUIRE(desk.app->open_anything(file, "small.netsplit"));
+  REQUIRE(desk.app->files().open_anything(file, "small.netsplit"));
   desk.arrive();
   CHECK(has(desk.state("notice"), "Exactly the same run"));
   CHECK(desk.state("hash") == hash);
@@ -488,7 +489,7 @@ TEST_CASE("a link above 8 kB comes with a warning and is offered as a file") {
   }
   nodes.pop_back();
   const std::string text = R"({"version": 1, "nodes": [)" + nodes + "]}";
-  if (!desk.app->open_anything(text, "long.json")) FAIL(desk.state("notice"));
+  if (!desk.app->files().open_anything(text, "long.json")) FAIL(desk.state("notice"));
   desk.rest();
   desk.app->show("share");
   desk.rest();
@@ -503,7 +504,7 @@ TEST_CASE("a link of the offline copy is said to work only on this computer") {
   for (const bool offline : {false, true}) {
     Desk desk;
     if (offline) desk.page.site = "file:///netsplit/index.html";
-    REQUIRE(desk.app->open_anything(kSmall, "small.json"));
+    REQUIRE(desk.app->files().open_anything(kSmall, "small.json"));
     desk.rest();
     desk.app->show("share");
     desk.rest();

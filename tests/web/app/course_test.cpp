@@ -179,7 +179,7 @@ TEST_CASE("every goal is reached by pressing its buttons, in little real time an
 
 TEST_CASE("the run goes on after an action and waits for the next one, and a wrong action can be taken back") {
   Desk desk;
-  REQUIRE(desk.app->open_anything(kTwoButtons, "two.json"));
+  REQUIRE(desk.app->files().open_anything(kTwoButtons, "two.json"));
   desk.rest();
   desk.click("lesson.begin");
   wait(desk);
@@ -258,14 +258,14 @@ TEST_CASE("a step says that the reader has changed its run, and takes that back"
 
 TEST_CASE("a superseded example offers the course's lesson instead of its quiz") {
   Desk desk;
-  desk.app->open_lesson("payment/saga", std::nullopt);
+  desk.app->open({.scenario = "payment/saga"});
   desk.rest();
   CHECK_FALSE(desk.has_widget("lesson.begin"));
   CHECK_FALSE(desk.has_widget("lesson.next"));
   desk.click("lesson.better");
   desk.rest();
   CHECK(desk.state("scenario") == "course/saga");
-  desk.app->open_lesson("payment/saga", 1);
+  desk.app->open({.scenario = "payment/saga", .step = 1});
   desk.rest();
   CHECK(desk.has_widget("lesson.next"));
 }

@@ -27,7 +27,7 @@ struct Embedded : Desk {
   explicit Embedded(const char* scenario, const char* view = "figure", bool moves = false)
       : Desk({.embed = true, .view = view}, nullptr, {640, 420}) {
     app->set_reduced_motion(!moves);
-    app->open_lesson(scenario, std::nullopt);
+    app->open({.scenario = std::string(scenario)});
     settle(*this);
   }
 };
@@ -116,7 +116,7 @@ TEST_CASE("a crash gives the same numbers when it, or a seek, comes before the f
 
 TEST_CASE("the figure is a lesson's last step and the first offer under Share, and the workbench keeps the picture") {
   Desk desk;
-  desk.app->open_lesson("course/saga", 1);
+  desk.app->open({.scenario = "course/saga", .step = 1});
   settle(desk);
   desk.click("top.share");
   desk.click("share.embed");
@@ -138,7 +138,7 @@ TEST_CASE("the figure is a lesson's last step and the first offer under Share, a
 
 TEST_CASE("on a phone, the end of a lesson leads to its figure and back") {
   Desk desk({}, nullptr, kPhone);
-  desk.app->open_lesson("course/saga", 4);
+  desk.app->open({.scenario = "course/saga", .step = 4});
   settle(desk);
   tap(desk, "lesson.figure");
   CHECK_FALSE(numbers(desk).empty());

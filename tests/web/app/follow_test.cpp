@@ -16,7 +16,7 @@ struct Reader {
   Desk desk;
 
   Reader() {
-    REQUIRE(desk.app->open_anything(kSlowLines, "slow.json"));
+    REQUIRE(desk.app->files().open_anything(kSlowLines, "slow.json"));
     desk.pause();
     desk.scrub_to(0.6f);
     desk.press(ImGuiKey_End);

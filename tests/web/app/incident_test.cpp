@@ -12,7 +12,7 @@ using Catch::Matchers::ContainsSubstring;
 
 struct Player : Desk {
   explicit Player(ImVec2 size = {1280, 800}) : Desk({}, nullptr, size) {
-    app->open_lesson("on_call/github_2018", std::nullopt);
+    app->open({.scenario = "on_call/github_2018"});
     idle(60);
   }
   const std::string& take(const std::string& button) {

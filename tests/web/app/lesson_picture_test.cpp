@@ -26,7 +26,7 @@ struct SagaReader : Desk {
 
 TEST_CASE("after an answer the main button plays the moment, and only then comes the explanation") {
   SagaReader reader;
-  reader.app->open_lesson("course/saga", 2);
+  reader.app->open({.scenario = "course/saga", .step = 2});
   reader.settle();
   CHECK(reader.has_widget("stage.message.send the ticket"));
   CHECK(reader.has_widget("stage.card.Anna's card statement"));
@@ -45,7 +45,7 @@ TEST_CASE("after an answer the main button plays the moment, and only then comes
 
 TEST_CASE("pointing at a name in a lesson's text marks its node") {
   SagaReader reader;
-  reader.app->open_lesson("course/saga", 1);
+  reader.app->open({.scenario = "course/saga", .step = 1});
   reader.settle();
   const Rect name = reader.widget("lesson.name.bank");
   reader.move({name.min.x + 4, name.min.y + 4});

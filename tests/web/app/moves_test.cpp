@@ -65,7 +65,7 @@ TEST_CASE("a link to a figure holds its controls and the hash of its run", "[fig
     INFO(name);
     Desk desk({.embed = true, .view = "figure"}, nullptr, {640, 420});
     desk.app->set_reduced_motion(false);
-    desk.app->open_lesson(name, std::nullopt);
+    desk.app->open({.scenario = std::string(name)});
     const LiveFigure figure = figure_of(std::get<Scenario>(load_builtin(name))).value();
     for (std::size_t move = 0; move < 3; ++move) {
       settle(desk);
@@ -86,7 +86,7 @@ TEST_CASE("a link to an attempt holds its moves and the hash of its run", "[inci
   for (const std::string_view name : sample_of(names_with("/incident"), 1)) {
     INFO(name);
     Desk desk;
-    desk.app->open_lesson(name, std::nullopt);
+    desk.app->open({.scenario = std::string(name)});
     const std::size_t moves = 5 + incident_of(std::get<Scenario>(load_builtin(name))).value().actions.size();
     const auto wait = [](Desk& at) { at.idle(60); };
     for (const std::size_t move : {rng.below(5), 5 + rng.below(moves - 5)}) {

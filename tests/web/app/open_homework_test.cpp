@@ -188,10 +188,10 @@ TEST_CASE("a student's work outlasts the visit, and is graded beside a bad file"
     hand_in(desk, page);
   }
   Desk teacher;
-  teacher.app->open_several({{"essay.pdf", "%PDF"}, {"ada.json", page.saved.at("homework-ada.json")}});
+  teacher.app->files().open_several({{"essay.pdf", "%PDF"}, {"ada.json", page.saved.at("homework-ada.json")}});
   CHECK(has(csv_of(teacher), "\"ada\",\"ada.json\",2,2,2,0,0,\"\""));
   CHECK(has(teacher.page.status, "Results graded: 1. Files refused: 1."));
-  REQUIRE(teacher.app->open_anything(page.saved.at("homework-ada.json"), "again.json"));
+  REQUIRE(teacher.app->files().open_anything(page.saved.at("homework-ada.json"), "again.json"));
   teacher.rest();
   CHECK(has(csv_of(teacher), "the same name: again.json"));
   teacher.click("homework.clear");
@@ -213,7 +213,7 @@ TEST_CASE("earlier progress does not count for homework, and is not lost", "[hom
   desk.click("homework.put_away");
   CHECK_FALSE(desk.has_widget("homework.tab.list"));
   CHECK(desk.page.notes.at("lesson/" + kLesson) == earlier);
-  REQUIRE(desk.app->open_anything("http://localhost/" + kLink, "pasted"));
+  REQUIRE(desk.app->files().open_anything("http://localhost/" + kLink, "pasted"));
   desk.rest();
   CHECK(desk.has_widget("homework.lesson." + kLesson));
   CHECK_FALSE(desk.has_widget("homework.go_on"));  // All is still done.
@@ -274,7 +274,7 @@ TEST_CASE("on a phone all of the homework sheet fits the screen, and scrolling p
   const std::string result = full_result();
   Desk desk({}, nullptr, kPhone);
   REQUIRE(desk.app->open_link(kLink));
-  REQUIRE(desk.app->open_anything(result, "ada.json"));
+  REQUIRE(desk.app->files().open_anything(result, "ada.json"));
   csv_of(desk);
   for (const char* tab : {"homework.tab.grades", "homework.tab.list", "homework.tab.set"}) {
     tap(desk, tab);
@@ -302,7 +302,7 @@ TEST_CASE("grading takes several frames, and can be cancelled", "[homework]") {
       result.work.push_back(
           {std::string(scenario.name), homework::tasks_fingerprint(find_embedded(scenario.name)->text)});
   Desk desk;
-  REQUIRE(desk.app->open_anything(homework::result_text(result), "ada.json"));
+  REQUIRE(desk.app->files().open_anything(homework::result_text(result), "ada.json"));
   desk.rest();
   desk.click("homework.cancel");
   CHECK(desk.has_widget("homework.drop"));

@@ -20,7 +20,7 @@ TEST_CASE("the badge is never green for manifests that do not start, and a click
   for (const std::string& manifests : {too_large, wrong_selector}) {
     INFO(manifests);
     Desk desk;
-    REQUIRE(desk.app->open_anything(manifests, "web.yaml"));
+    REQUIRE(desk.app->files().open_anything(manifests, "web.yaml"));
     const auto go_to = [&](Duration at) {
       desk.app->seek_to(at);
       desk.arrive();
@@ -53,7 +53,7 @@ TEST_CASE("the notice about pasted manifests leaves the scrubber free, and stays
   for (const ImVec2 size : {ImVec2{1280, 800}, ImVec2{1100, 640}, kPhone}) {
     INFO(size.x << " by " << size.y);
     Desk desk({}, nullptr, size);
-    REQUIRE(desk.app->open_anything(manifests, "shop.yaml"));
+    REQUIRE(desk.app->files().open_anything(manifests, "shop.yaml"));
     desk.rest(6);
     const Rect notice = desk.widget("notice");
     const Rect scrubber = desk.widget("scrubber");
@@ -88,9 +88,9 @@ spec: {hosts: [reviews], http: [{route: [{destination: {host: reviews, subset: v
 )";
   for (const bool route_first : {false, true}) {
     Desk desk({}, nullptr, kPhone);
-    REQUIRE(desk.app->open_anything(route_first ? route : app, "first.yaml"));
+    REQUIRE(desk.app->files().open_anything(route_first ? route : app, "first.yaml"));
     desk.rest(3);
-    REQUIRE(desk.app->open_anything(route_first ? app : route, "second.yaml"));
+    REQUIRE(desk.app->files().open_anything(route_first ? app : route, "second.yaml"));
     desk.rest(3);
     const std::string notice = desk.state("notice");
     CHECK_THAT(notice, ContainsSubstring("Warning: VirtualService default/reviews"));
@@ -105,7 +105,7 @@ spec: {hosts: [reviews], http: [{route: [{destination: {host: reviews, subset: v
 
 TEST_CASE("without motion, pasted manifests stand where their pods can be seen, beside a short notice") {
   Desk desk({.reduced_motion = true});
-  REQUIRE(desk.app->open_anything(
+  REQUIRE(desk.app->files().open_anything(
       "apiVersion: v1\nkind: Pod\nmetadata: {name: web}\nspec: {containers: [{name: a, image: web}]}\n", "pod.yaml"));
   desk.rest(3);
   CHECK_THAT(desk.state("notice"), ContainsSubstring("Now in use: pod/web") && !ContainsSubstring("faults/0/node"));
@@ -116,15 +116,15 @@ TEST_CASE("without motion, pasted manifests stand where their pods can be seen, 
 TEST_CASE("pasted manifests open a run of Kubernetes, and further ones go into that") {
   const std::string pod = "apiVersion: v1\nkind: Pod\nmetadata: {name: web}\nspec:\n  containers:\n  - name: a\n";
   Desk desk;
-  REQUIRE(desk.app->open_anything(pod + "    image: web\n    env: [{name: A, value: b}]\n", "pod.yaml"));
+  REQUIRE(desk.app->files().open_anything(pod + "    image: web\n    env: [{name: A, value: b}]\n", "pod.yaml"));
   desk.rest(3);
   CHECK_THAT(desk.state("notice"), ContainsSubstring("pod/web") && ContainsSubstring("Not modelled: 1."));
   // The settings of Kafka in a ConfigMap are no .properties file.
-  REQUIRE(desk.app->open_anything(
+  REQUIRE(desk.app->files().open_anything(
       "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: kafka}\ndata:\n  a: |\n    acks=all\n", "pasted"));
   desk.rest(3);
   CHECK_THAT(desk.state("notice"), ContainsSubstring("None of these objects") && ContainsSubstring("Not modelled: 2."));
-  CHECK_FALSE(desk.app->open_anything(pod + "    imgae: web\n", "pod.yaml"));
+  CHECK_FALSE(desk.app->files().open_anything(pod + "    imgae: web\n", "pod.yaml"));
   desk.rest(3);
   CHECK_THAT(desk.state("notice"), ContainsSubstring("line 7") && ContainsSubstring("imgae: unknown field"));
 }

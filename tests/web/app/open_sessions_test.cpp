@@ -28,7 +28,7 @@ TEST_CASE("a pasted session script is answered in a sheet, and the run stays", "
   Desk desk;
   desk.app->open_first();
   const std::string scenario = desk.state("scenario");
-  REQUIRE(desk.app->open_anything(kScript, "pasted"));
+  REQUIRE(desk.app->files().open_anything(kScript, "pasted"));
   CHECK(copied_answers(desk).find("blocks until line 5") != std::string::npos);
   CHECK(desk.page.copied.find("Spanner") == std::string::npos);
   desk.click("sessions.all");
@@ -38,7 +38,7 @@ TEST_CASE("a pasted session script is answered in a sheet, and the run stays", "
 
 TEST_CASE("a session script with a mistake opens with the line that is wrong", "[sessions]") {
   Desk desk;
-  REQUIRE(desk.app->open_anything(kScript + "T2: raed x\n", "pasted"));
+  REQUIRE(desk.app->files().open_anything(kScript + "T2: raed x\n", "pasted"));
   CHECK(copied_answers(desk).starts_with("line 6: found \"raed\""));
 }
 
@@ -52,7 +52,7 @@ TEST_CASE("the palette's action opens the example", "[sessions]") {
 TEST_CASE("a page that has its own dialog is given the script", "[sessions]") {
   PageWithDialog page;
   Desk desk({}, &page);
-  REQUIRE(desk.app->open_anything(kScript, "lost_update.sql"));
+  REQUIRE(desk.app->files().open_anything(kScript, "lost_update.sql"));
   desk.rest();
   CHECK(page.shown == kScript);
   CHECK_FALSE(desk.has_widget("sessions.script"));

@@ -26,7 +26,7 @@ bool go_to(Desk& desk, const std::string& words) {
 
 TEST_CASE("dropped traces run, with their report, and the page keeps no value of theirs", "[traces]") {
   Desk desk;
-  REQUIRE(desk.app->open_anything(test::sample_traces("jaeger.json"), "export.json"));
+  REQUIRE(desk.app->files().open_anything(test::sample_traces("jaeger.json"), "export.json"));
   desk.rest(3);
   CHECK(has(desk.state("notice"), "1 trace, 5 spans, 2 services"));
   CHECK(go_to(desk, "median 55 ms / 55"));
@@ -37,15 +37,15 @@ TEST_CASE("dropped traces run, with their report, and the page keeps no value of
 
 TEST_CASE("a dropped configuration of a collector is answered with what to do instead", "[traces]") {
   Desk desk;
-  CHECK_FALSE(
-      desk.app->open_anything("receivers:\n  otlp:\nexporters:\n  debug:\nservice:\n  pipelines:\n", "otel.yaml"));
+  CHECK_FALSE(desk.app->files().open_anything("receivers:\n  otlp:\nexporters:\n  debug:\nservice:\n  pipelines:\n",
+                                              "otel.yaml"));
   desk.rest(3);
   CHECK(has(desk.state("notice"), "OpenTelemetry Collector"));
 }
 
 TEST_CASE("a slider changes the assumed number of replicas", "[traces]") {
   Desk desk;
-  REQUIRE(desk.app->open_anything(test::sample_traces("jaeger.json"), "export.json"));
+  REQUIRE(desk.app->files().open_anything(test::sample_traces("jaeger.json"), "export.json"));
   REQUIRE(go_to(desk, "Assumed for stock"));
   CHECK_FALSE(has(desk.app->probe("nodes"), "stock3"));
   desk.app->learn("slide.0", "3");
@@ -58,9 +58,9 @@ TEST_CASE("the page takes 100,000 spans, and sends more to the command line", "[
   test::MadeTraces made;
   for (; made.spans < 100'000; made.next_trace(2'000'000)) made.add({0, "api", "GET /", "SERVER", 0, 1'000});
   Desk desk;
-  CHECK(desk.app->open_anything(made.text, "many.jsonl"));
+  CHECK(desk.app->files().open_anything(made.text, "many.jsonl"));
   made.add({0, "api", "GET /", "SERVER", 0, 1'000});
-  CHECK_FALSE(desk.app->open_anything(made.text, "more.jsonl"));
+  CHECK_FALSE(desk.app->files().open_anything(made.text, "more.jsonl"));
   desk.rest(3);
   CHECK(has(desk.state("notice"), "netsplit import"));
 }

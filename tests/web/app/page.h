@@ -21,12 +21,14 @@ class Page : public Platform {
   void set_lesson(const std::string& text) override { lesson = text; }
   void keep(const std::string& name, const std::string& text) override { notes[name] = text; }
   std::string kept(const std::string& name) override { return notes[name]; }
+  void need_workbench() override { needs_workbench = true; }
 
   std::string site = "http://localhost/";
   std::string copied, browsed, hash = "untouched", title, status, mirror, lesson;
   std::map<std::string, std::string> saved;
   std::map<std::string, std::string> notes;
   int choices = 0;
+  bool needs_workbench = false;
 };
 
 }  // namespace netsplit

@@ -28,7 +28,7 @@ constexpr const char* kBusy =
 
 /// Opens the scenario and lets it run past the highest speed.
 void run_as_fast_as_it_goes(Desk& desk, const char* text) {
-  REQUIRE(desk.app->open_anything(text, "stranger.json"));
+  REQUIRE(desk.app->files().open_anything(text, "stranger.json"));
   desk.rest();
   for (int i = 0; i < 30; ++i) desk.type("+");
   desk.click("transport.play");

@@ -186,9 +186,10 @@ TEST_CASE("The values on the stage follow a slider", "[tour]") {
 
 TEST_CASE("Servers with many keys show none", "[tour]") {
   Student student;
-  student.app->open_anything(R"({"version": 1, "until": "2s", "nodes": [{"name": "s1..s3", "role": "abd.server"},
+  student.app->files().open_anything(
+      R"({"version": 1, "until": "2s", "nodes": [{"name": "s1..s3", "role": "abd.server"},
       {"name": "user", "role": "kv.client", "config": {"keys": 9, "reads": 0}}]})",
-                             "many.json");
+      "many.json");
   student.go_to(1s);
   CHECK(student.has_widget("stage.name.user"));
   CHECK(student.widgets("stage.value.").empty());
@@ -235,10 +236,10 @@ TEST_CASE("A server without a disk loses its log, and a snapshot is not an empty
   student.idle(2);
   CHECK(student.widgets("stage.entry.s1.").empty());
   CHECK(has(student.page.mirror, "The log of s1 (down) is lost in the crash."));
-  student.app->open_anything(R"({"version": 1, "until": "3s", "nodes": [
+  student.app->files().open_anything(R"({"version": 1, "until": "3s", "nodes": [
       {"name": "s1..s3", "role": "raft.server", "config": {"snapshot_threshold": 1, "snapshot_keep": 0}}],
       "lesson": {"steps": [{"text": "Look.", "at": "2s", "view": "stage/logs"}]}})",
-                             "snapshots.json");
+                                     "snapshots.json");
   student.learn("go.0");
   student.idle(2);
   CHECK(has(student.page.mirror, "The log of s1 is in a snapshot up to 1."));
@@ -450,7 +451,7 @@ TEST_CASE("A reload returns to the step, with what earlier goals have built", "[
   }
   {
     Student student(kDesktop, &browser);
-    student.app->open_address("tour/one_server");
+    student.app->open({.scenario = "tour/one_server", .revisited = true});
     student.catch_up();
     CHECK(browser.status == "Step 4 of 4. Now break it");
     CHECK(student.standing("lb") != "absent");
@@ -459,7 +460,7 @@ TEST_CASE("A reload returns to the step, with what earlier goals have built", "[
     student.learn("leave");
   }
   Student student(kDesktop, &browser);
-  student.app->open_address("tour/one_server");
+  student.app->open({.scenario = "tour/one_server", .revisited = true});
   student.settle();
   CHECK(student.has_widget("lesson.begin"));
 }

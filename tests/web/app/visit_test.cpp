@@ -229,8 +229,8 @@ TEST_CASE("a scenario with a mistake is answered with its JSON path and the near
   REQUIRE(desk.app->open_named("raft/steady_state"));
   desk.rest();
   const std::string before = desk.state("hash");
-  CHECK_FALSE(
-      desk.app->open_anything(R"({"version": 1, "nodes": [{"name": "a", "role": "raft.sever"}]})", "wrong.json"));
+  CHECK_FALSE(desk.app->files().open_anything(R"({"version": 1, "nodes": [{"name": "a", "role": "raft.sever"}]})",
+                                              "wrong.json"));
   desk.rest();
   CHECK(has(desk.state("notice"), "/nodes/0/role"));
   CHECK(has(desk.state("notice"), "raft.server"));

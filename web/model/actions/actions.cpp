@@ -6,7 +6,6 @@
 #include <array>
 #include <charconv>
 
-#include "core/protocols/monitoring.h"
 #include "core/protocols/parts/lies.h"
 #include "icons.h"
 #include "web/base/format.h"
@@ -18,7 +17,6 @@
 #include "web/model/lab_choices.h"
 #include "web/model/nodes/node_actions.h"
 #include "web/model/run/story.h"
-#include "web/model/sweep/sweep_words.h"
 
 namespace netsplit {
 namespace {
@@ -278,41 +276,27 @@ std::vector<Action> heal_actions(const World& world) {
   return out.take();
 }
 
+Action begin_sweep_action(const SweepChoice& choice) {
+  return {"sweep.begin",
+          trf("Sweep {} seeds", format_count(choice.seeds)),
+          ICON_PLAY,
+          request::Sweep{request::Sweep::What::begin, choice},
+          {}};
+}
+
 std::vector<Action> sweep_actions(const ActionContext& here) {
-  constexpr std::size_t kFailingListed = 5;
-  using What = request::Sweep::What;
-  Actions out;
-  if (!here.sweeper) return out.take();
-  const Sweeper& sweeper = *here.sweeper;
-  if (sweeper.running()) {
-    out.add("sweep.stop", tr("Stop the sweep"), ICON_PAUSE, request::Sweep{What::stop, {}});
-  } else {
-    if (sweeper.begun() && !sweeper.finished())
-      out.add("sweep.go_on", tr("Continue the sweep"), ICON_PLAY, request::Sweep{What::go_on, {}});
-    const SweepChoice choice = sweeper.begun() ? sweeper.choice() : SweepChoice{};
-    out.add("sweep.begin", trf("Sweep {} seeds", format_count(choice.seeds)), ICON_PLAY,
-            request::Sweep{What::begin, choice});
-  }
-  for (const FailingTrial& failing : failing_trials(sweeper, kFailingListed))
-    out.add(fmt::format("sweep.open.{}", failing.trial), failing.words, ICON_PLAY, request::OpenTrial{failing.trial});
-  return out.take();
+  return here.tools.sweep_actions ? here.tools.sweep_actions() : std::vector{begin_sweep_action({})};
 }
 
 std::vector<Action> cure_actions(const ActionContext& here) {
-  using What = request::Cure::What;
-  Actions out;
-  if (!here.cures || here.panes.embed) return out.take();
-  const Cures& cures = *here.cures;
-  if (cures.running())
-    out.add("cure.stop", tr("Stop looking for a cure"), ICON_PAUSE, request::Cure{What::stop});
-  else if (cures.search() && !cures.finished())
-    out.add("cure.go_on", tr("Go on looking for a cure"), ICON_PLAY, request::Cure{What::go_on});
-  else if (here.wrong)
-    out.add("cure.begin", tr("What would have saved us?"), ICON_LIGHTBULB, request::Cure{What::begin});
-  for (std::size_t i = 0; i < cures.offered().size(); ++i)
-    out.add(fmt::format("cure.open.{}", i), trf("Open the run with {}", cures.offered()[i].cure->candidate.name),
-            ICON_PLAY, request::OpenCured{i});
-  return out.take();
+  if (here.panes.embed) return {};
+  std::vector<Action> actions = here.tools.cure_actions ? here.tools.cure_actions() : std::vector<Action>();
+  const bool is_under_way = !actions.empty() && is_one_of<request::Cure>(actions.front().request);
+  if (here.wrong && !is_under_way)
+    actions.insert(
+        actions.begin(),
+        {"cure.begin", tr("What would have saved us?"), ICON_LIGHTBULB, request::Cure{request::Cure::What::begin}, {}});
+  return actions;
 }
 
 std::vector<Action> comparing_actions(const ActionContext& here) {
@@ -374,9 +358,9 @@ std::vector<Action> all_actions(const ActionContext& here) {
   out.add("redo", tr("Redo"), ICON_REDO_2, request::Redo{});
   if (const auto message = selected_message(here.timeline.recorder(), here.selection))
     out.add("follow", tr("Follow the selected message"), ICON_CROSSHAIR, request::FollowMessage{*message});
-  if (!here.panes.embed) out.add(drawing_actions(here));
+  if (!here.panes.embed && here.tools.drawing_actions) out.add(here.tools.drawing_actions(here));
   add_nodes(out, here);
-  if (!here.panes.embed && metrics_stores(here.timeline.world()).empty())
+  if (!here.panes.embed && here.can_add_monitoring)
     out.add("monitoring", tr("Add monitoring: metrics, a dashboard and alerts"), ICON_GAUGE, request::AddMonitoring{});
   out.add(cure_actions(here));
   out.add(turning_actions(here));

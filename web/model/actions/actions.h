@@ -1,5 +1,6 @@
 #pragma once
 #include <array>
+#include <functional>
 #include <optional>
 #include <span>
 #include <string>
@@ -7,7 +8,6 @@
 #include <vector>
 
 #include "web/base/platform.h"
-#include "web/model/draw/drawing.h"
 #include "web/model/futures/futures.h"
 #include "web/model/gallery/gallery_index.h"
 #include "web/model/panes.h"
@@ -15,8 +15,6 @@
 #include "web/model/run/playback.h"
 #include "web/model/run/previous_run.h"
 #include "web/model/run/selection.h"
-#include "web/model/sweep/cures.h"
-#include "web/model/sweep/sweeper.h"
 #include "web/model/view_report.h"
 
 namespace netsplit {
@@ -62,15 +60,20 @@ struct ActionContext {
   bool phone = false;
   int text_percent = 100;
   bool broken = false;  ///< the run breaks a claim by the moment shown
-  const Sweeper* sweeper = nullptr;
   const PreviousRun* before = nullptr;
   const ViewReport* view = nullptr;  ///< the selected view; null when the selected tab is no view
-  const Drawing* drawing = nullptr;
   const Futures* futures = nullptr;
-  const Cures* cures = nullptr;
   bool wrong = false;                     ///< a claim is broken at the moment shown, or nobody is served
   bool shows_logs = false;                ///< the stage has the servers' logs
   std::vector<std::string> picture = {};  ///< the lines between parts, while those are shown
+  bool can_add_monitoring = false;
+  /// What the workbench's tools offer and report. The player has none of them, and only offers to begin.
+  struct Tools {
+    std::function<std::vector<Action>(const ActionContext&)> drawing_actions;
+    std::function<std::vector<Action>()> cure_actions;
+    std::function<std::vector<Action>()> sweep_actions;
+    std::function<std::vector<std::string>()> sweep_lines;
+  } tools = {};
 };
 
 /// What the scrubber spans.
@@ -83,12 +86,11 @@ std::vector<Action> actions_on(const World& world, NodeId id);
 std::vector<Action> actions_on_links(const World& world, NodeId id);
 /// What can be done to whoever holds a post.
 std::vector<Action> actions_on_posts(const World& world);
-/// Starting a system of one's own, and changing the one that is being drawn.
-std::vector<Action> drawing_actions(const ActionContext& here);
 /// One action to heal each active cut.
 std::vector<Action> heal_actions(const World& world);
 /// The selected message. Selecting its delivery counts as well.
 std::optional<RecordId> selected_message(const Recorder& recorder, const Selection& selection);
+Action begin_sweep_action(const SweepChoice& choice);
 /// What can be done to the sweep, and the first runs that broke a claim in it.
 std::vector<Action> sweep_actions(const ActionContext& here);
 /// One step down and one step up for each setting of the selected node, or of the run when nothing is selected.

@@ -1,6 +1,6 @@
 #include "web/model/dashboard/faulty_nodes.h"
 
-#include "core/protocols/monitoring.h"
+#include "core/protocols/parts/monitoring/monitoring.h"
 
 namespace netsplit::dashboard {
 namespace {

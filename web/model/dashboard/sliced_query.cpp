@@ -5,7 +5,7 @@
 #include <cmath>
 #include <utility>
 
-#include "core/protocols/monitoring.h"
+#include "core/protocols/parts/monitoring/monitoring.h"
 
 namespace netsplit::dashboard {
 namespace {

@@ -4,7 +4,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/protocols/monitoring.h"
+#include "core/protocols/parts/monitoring/monitoring.h"
 #include "core/timeline/timeline.h"
 
 namespace netsplit::dashboard {

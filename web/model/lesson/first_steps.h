@@ -1,4 +1,5 @@
 #pragma once
+#include <cstdint>
 #include <string_view>
 
 #include "core/scenario/scenario.h"
@@ -18,6 +19,10 @@ class FirstSteps {
     bool phone = false;
   };
 
+  enum class Step : std::uint8_t { crash, watch, rewind, share, done };
+
+  Step step() const { return step_; }
+  void go_to(Step step) { step_ = step; }
   void begin() { step_ = Step::crash; }
   void end() { step_ = Step::done; }
   bool shown() const { return step_ != Step::done; }
@@ -27,8 +32,6 @@ class FirstSteps {
   std::string_view words(const Now& now) const;
 
  private:
-  enum class Step { crash, watch, rewind, share, done };
-
   Step step_ = Step::done;
   bool elects_ = false;  ///< the system elects a leader
   bool leader_ = false;  ///< there is a leader at this moment

@@ -113,6 +113,38 @@ void LessonGuide::go(int step) {
   watch();
 }
 
+LessonGuide::State LessonGuide::state() const {
+  return {.progress = lesson_ ? progress_.to_text(*lesson_) : std::string(),
+          .active = active_,
+          .offered = offered_,
+          .hint_shown = hint_shown_,
+          .just_reached = just_reached_,
+          .watched = watched_,
+          .wrong_tries = wrong_tries_,
+          .taken = taken_,
+          .commands_before = commands_before_,
+          .explanation = explanation_};
+}
+
+void LessonGuide::restore(const State& state) {
+  if (!lesson_) return;
+  progress_ = LessonProgress::from_text(state.progress, *lesson_, scenario_->name);
+  active_ = state.active;
+  offered_ = state.offered;
+  hint_shown_ = state.hint_shown;
+  just_reached_ = state.just_reached;
+  watched_ = state.watched;
+  wrong_tries_ = state.wrong_tries;
+  taken_ = state.taken;
+  commands_before_ = state.commands_before;
+  explanation_ = state.explanation;
+  watch();
+}
+
+void LessonGuide::restore_other_part(std::string_view kept) {
+  if (other_) other_->guide.read_progress(other_->scenario, kept);
+}
+
 const GoalAction* LessonGuide::action(int number) const {
   if (!active_ || at_verdict() || !step().goal) return nullptr;
   const std::vector<GoalAction>& actions = step().goal->actions;

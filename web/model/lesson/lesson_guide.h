@@ -76,6 +76,24 @@ class LessonGuide {
   /// Null when the step that is shown has no such slider.
   const LessonSlider* slider(int number) const;
 
+  /// Where the reader is in the lesson, with what is not stored between visits.
+  struct State {
+    std::string progress;
+    bool active = false;
+    bool offered = true;
+    bool hint_shown = false;
+    bool just_reached = false;
+    bool watched = false;
+    int wrong_tries = 0;
+    std::vector<int> taken;
+    std::size_t commands_before = 0;
+    std::string explanation;
+  };
+  State state() const;
+  /// REQUIRES: the same lesson was opened.
+  void restore(const State& state);
+  void restore_other_part(std::string_view kept);
+
   void go(int step);
   void leave() { active_ = false; }
   void choose(int choice);

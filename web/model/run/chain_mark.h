@@ -8,9 +8,6 @@
 #include "core/sim/world.h"
 
 namespace netsplit {
-namespace search {
-struct Explanation;
-}
 
 /// What the picture of the system shows of the explanation of one period of trouble.
 struct ChainMark {
@@ -40,8 +37,6 @@ struct ChainMark {
   std::string in_words(const World& world) const;
 };
 
-/// One for each explanation of a period whose chain ends at a node.
-std::vector<ChainMark> chain_marks(std::span<const search::Explanation> explanations);
 /// The mark whose period includes this moment, or else the nearest one. Null if there is none.
 const ChainMark* mark_near(std::span<const ChainMark> marks, Time at);
 

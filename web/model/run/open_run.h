@@ -13,6 +13,7 @@
 #include "web/model/run/prepared_run.h"
 #include "web/model/run/previous_run.h"
 #include "web/model/run/replay.h"
+#include "web/model/run/run_state.h"
 #include "web/model/run/selection.h"
 #include "web/model/run/store_judge.h"
 #include "web/model/run/undo_stack.h"
@@ -41,6 +42,18 @@ class OpenRun {
   Link link();
   /// The same without the parts that need simulating: the hash, and the number of pending events at the moment shown.
   Link plain_link() const;
+
+  /// All that another program needs to go on with this run. REQUIRES: no setting was changed by hand, and no seek is under way.
+  RunState state();
+  /// REQUIRES: the scenario of `state.link` was opened, and `link` is that link decoded.
+  void restore(const RunState& state, const Link& link);
+  /// These commands as text, and back. Nodes are named as in the open scenario.
+  std::string text_of(std::vector<PlacedCommand> commands) const;
+  static std::vector<PlacedCommand> commands_in(std::string_view text);
+  /// While it plays until a condition holds: the moment at which it stops anyway, or kForever.
+  std::optional<Time> end_of_play_until() const {
+    return done_ && playback_.playing() ? std::optional(stop_at_.value_or(kForever)) : std::nullopt;
+  }
 
   const Scenario& scenario() const { return run_->of->scenario; }
   /// REQUIRES: the text gives the same run, as when only the positions of parts differ.

@@ -36,6 +36,14 @@ class UndoStack {
   /// The entry that redoes the last undone change.
   std::optional<Entry> redo(const Commands& now, Origin of = {}) { return pass(undone_, done_, now, std::move(of)); }
 
+  /// Both with the next to be taken last.
+  const std::vector<Entry>& done() const { return done_; }
+  const std::vector<Entry>& undone() const { return undone_; }
+  void restore(std::vector<Entry> done, std::vector<Entry> undone) {
+    done_ = std::move(done);
+    undone_ = std::move(undone);
+  }
+
  private:
   static std::optional<Entry> pass(std::vector<Entry>& from, std::vector<Entry>& to, const Commands& now, Origin of);
 

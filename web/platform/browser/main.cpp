@@ -7,22 +7,24 @@
 #include <cfloat>
 #include <cmath>
 #include <exception>
+#include <functional>
 #include <memory>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/base/leading_number.h"
-#include "core/sessions/report.h"
+#include "core/scenario/built_in.h"
 #include "imgui.h"
 #include "imgui_impl_opengl3.h"
 #include "imgui_impl_sdl2.h"
 #include "imgui_internal.h"
-#include "web/app/app.h"
 #include "web/base/raster/raster.h"
 #include "web/base/text/text_layer.h"
 #include "web/base/widgets/text_fields.h"
 #include "web/base/words.h"
 #include "web/platform/browser/page.h"
+#include "web/platform/browser/program.h"
 
 namespace netsplit {
 namespace {
@@ -56,7 +58,7 @@ struct Program {
 };
 Program* program = nullptr;
 
-double seconds() { return emscripten_get_now() / 1e3; }
+using page::seconds;
 
 void take_finger(const SDL_TouchFingerEvent& finger) {
   const ImVec2 size = ImGui::GetIO().DisplaySize;
@@ -148,13 +150,6 @@ void frame() {
     page::request_frame(!program->app->wants_frame(seconds()));
 }
 
-/// Runs a call from the page. A fault in it is reported like any other.
-template <class Work>
-void handle_page_call(const Work& work) {
-  program->app->do_guarded(work);
-  program->app->wake(seconds());
-}
-
 EM_BOOL on_context_lost(int, const void*, void*) {
   program->context_lost = true;
   program->app->context_lost();
@@ -171,19 +166,21 @@ EM_BOOL on_context_restored(int, const void*, void*) {
   return EM_TRUE;
 }
 
-void open_what_the_address_says() {
-  App& app = *program->app;
+/// Homework's links begin with "hw" and a version.
+bool is_link(std::string_view fragment) {
+  const std::size_t dot = fragment.find_first_not_of("0123456789", 2);
+  return fragment.starts_with("v1.") ||
+         (fragment.starts_with("hw") && dot > 2 && dot < fragment.size() && fragment[dot] == '.');
+}
+
+void open_first_run() {
+  if (program->app->take_over(page::handed_over())) return;
   const std::string fragment = page::hash();
-  const std::string name = page::query_field("scenario");
-  if (fragment.starts_with("v1.") || homework::is_link(fragment)) {
-    app.open_link(fragment);
-  } else if (!name.empty()) {
-    const std::string step = page::query_field("step");
-    page::is_revisited() ? app.open_address(name)
-                         : app.open_lesson(name, step.empty() ? std::nullopt : std::optional(leading_number(step)));
-  } else {
-    app.open_start();
-  }
+  const std::string step = page::query_field("step");
+  program->app->open({.link = is_link(fragment) ? fragment : "",
+                      .scenario = page::query_field("scenario"),
+                      .step = step.empty() ? std::nullopt : std::optional(leading_number(step)),
+                      .revisited = page::is_revisited()});
 }
 
 bool make_window() {
@@ -217,12 +214,31 @@ bool make_window() {
 }
 
 }  // namespace
+
+App& page::app() { return *program->app; }
+
+double page::seconds() { return emscripten_get_now() / 1e3; }
+
+void page::handle_page_call(const std::function<void()>& work) {
+  program->app->do_guarded(work);
+  program->app->wake(seconds());
+}
+
+void page::stop() {
+  program->app.reset();
+  ImGui_ImplOpenGL3_Shutdown();
+  ImGui_ImplSDL2_Shutdown();
+  ImGui::DestroyContext();
+  SDL_DestroyWindow(program->window);
+  emscripten_html5_remove_all_event_listeners();
+}
+
 }  // namespace netsplit
 
 // The functions that web/page/page.js calls.
 extern "C" {
-using netsplit::handle_page_call;
 using netsplit::program;
+using netsplit::page::handle_page_call;
 
 EMSCRIPTEN_KEEPALIVE void netsplit_frame() { netsplit::frame(); }
 EMSCRIPTEN_KEEPALIVE int netsplit_wants_frame() { return program->app->wants_frame(netsplit::seconds()); }
@@ -237,16 +253,10 @@ EMSCRIPTEN_KEEPALIVE void netsplit_scroll(unsigned id, float pixels) {
   if (ImGuiWindow* window = ImGui::FindWindowByID(id)) ImGui::SetScrollY(window, pixels / program->app->text_scale());
   program->app->wake(netsplit::seconds());
 }
-EMSCRIPTEN_KEEPALIVE int netsplit_file(const char* name, const char* bytes, int length) {
-  bool opened = false;
-  handle_page_call([&] { opened = program->app->open_anything({bytes, static_cast<std::size_t>(length)}, name); });
-  return opened ? 1 : 0;
-}
-EMSCRIPTEN_KEEPALIVE void netsplit_one_of(int count, const char* name, const char* bytes, int length) {
-  static std::vector<std::pair<std::string, std::string>> files;
-  files.emplace_back(name, std::string(bytes, static_cast<std::size_t>(length)));
-  if (files.size() >= static_cast<std::size_t>(count))
-    handle_page_call([&] { program->app->open_several(std::exchange(files, {})); });
+/// Also before main().
+EMSCRIPTEN_KEEPALIVE void netsplit_fetched(const char* path, const char* text) {
+  netsplit::supply_file(path, text);
+  if (program && program->app) handle_page_call([] { program->app->fetched(); });
 }
 EMSCRIPTEN_KEEPALIVE void netsplit_refused(const char* what, const char* why) {
   handle_page_call([&] { program->app->refuse(what, why); });
@@ -277,75 +287,8 @@ EMSCRIPTEN_KEEPALIVE const char* netsplit_link() {
   handle_page_call([&] { answer = program->app->link_here(); });
   return answer.c_str();
 }
-EMSCRIPTEN_KEEPALIVE int netsplit_paste(const char* text) {
-  bool opened = false;
-  handle_page_call([&] { opened = program->app->open_anything(text, "pasted"); });
-  return opened ? 1 : 0;
-}
-/// Valid until the next call.
-EMSCRIPTEN_KEEPALIVE const char* netsplit_check(const char* text) {
-  static std::string answer;
-  const auto reason = program->app->faults().attempt("check", [&] { answer = netsplit::App::complaint_about(text); });
-  if (reason) answer = netsplit::trf("This text cannot be checked, because the check failed: {}.", *reason);
-  return answer.c_str();
-}
-/// Valid until the next call.
-EMSCRIPTEN_KEEPALIVE const char* netsplit_sessions(const char* script, const char* products, const char* levels) {
-  static std::string answer;
-  answer = netsplit::sessions::page_json(script, products, levels);
-  return answer.c_str();
-}
-/// Replaces the text of the drawn system. Returns 1 if the new text runs.
-EMSCRIPTEN_KEEPALIVE int netsplit_write(const char* text) {
-  bool runs = false;
-  handle_page_call([&] { runs = program->app->write(text); });
-  return runs ? 1 : 0;
-}
-/// This and the next are valid until the next call.
-EMSCRIPTEN_KEEPALIVE const char* netsplit_authoring() {
-  static std::string answer;
-  handle_page_call([&] { answer = program->app->authoring_json(); });
-  return answer.c_str();
-}
-EMSCRIPTEN_KEEPALIVE const char* netsplit_write_lesson(const char* title, const char* lesson, int scripts_faults) {
-  static std::string answer;
-  answer = "the program failed";
-  handle_page_call([&] { answer = program->app->write_lesson(title, lesson, scripts_faults != 0); });
-  return answer.c_str();
-}
-/// Valid until the next call.
-EMSCRIPTEN_KEEPALIVE const char* netsplit_code_scenario(const char* name) {
-  static std::string answer;
-  answer = "null";
-  handle_page_call([&] { answer = program->app->code_scenario(name); });
-  return answer.c_str();
-}
-EMSCRIPTEN_KEEPALIVE void netsplit_code_open(const char* name) {
-  handle_page_call([&] { program->app->open_code(name); });
-}
-EMSCRIPTEN_KEEPALIVE void netsplit_code_run(const char* name, const char* text, double seed) {
-  handle_page_call([&] { program->app->run_code(name, text, static_cast<std::uint64_t>(seed)); });
-}
-EMSCRIPTEN_KEEPALIVE void netsplit_code_failure(const char* name, const char* link) {
-  handle_page_call([&] { program->app->open_failure(name, link); });
-}
-EMSCRIPTEN_KEEPALIVE void netsplit_code_hand_in(const char* name, const char* code, int passes) {
-  handle_page_call([&] { program->app->hand_in_code(name, code, passes != 0); });
-}
 EMSCRIPTEN_KEEPALIVE void netsplit_learn(const char* action, const char* text) {
   handle_page_call([&] { program->app->learn(action, text); });
-}
-EMSCRIPTEN_KEEPALIVE void netsplit_film(const char* what, const char* words) {
-  handle_page_call([&] { program->app->filmed(what, words); });
-}
-EMSCRIPTEN_KEEPALIVE void netsplit_swept(int worker, const char* lines) {
-  program->app->do_guarded([&] { program->app->swept(static_cast<unsigned>(worker), lines, netsplit::seconds()); });
-}
-EMSCRIPTEN_KEEPALIVE void netsplit_sweep_failed(const char* why) {
-  handle_page_call([&] { program->app->sweep_failed(why); });
-}
-EMSCRIPTEN_KEEPALIVE void netsplit_design_reported(const char* report) {
-  handle_page_call([&] { program->app->design_reported(report); });
 }
 EMSCRIPTEN_KEEPALIVE void netsplit_ask(const char* action) {
   handle_page_call([&] { program->app->ask(action); });
@@ -405,8 +348,8 @@ int main() {
   netsplit::take_words(netsplit::page::words());
   netsplit::use_platform_fields(true);
   if (netsplit::page::lacks_graphics_card()) program->paint = netsplit::paint_by_processor;
-  program->app = std::make_unique<netsplit::App>(program->platform, options);
-  program->app->do_guarded(netsplit::open_what_the_address_says);
+  program->app = netsplit::page::make_app(program->platform, options);
+  program->app->do_guarded(netsplit::open_first_run);
   netsplit::page::install_probe();
   netsplit::page::request_frame(false);
   return 0;

@@ -9,7 +9,7 @@
 #include <cstdlib>
 #include <string_view>
 
-#include "core/aws/iam/other_actions.h"
+#include "core/scenario/built_in.h"
 #include "core/text/json_text.h"
 #include "web/base/own_scenarios.h"
 
@@ -74,12 +74,14 @@ EM_JS(int, page_prefers_dark, (), { return netsplitPage.prefersDark() ? 1 : 0; }
 EM_JS(int, page_prefers_reduced_motion, (), { return netsplitPage.prefersReducedMotion() ? 1 : 0; });
 EM_JS(char*, page_text, (int which), {
   const text = which === 0 ? netsplitPage.hash() : which === 1 ? netsplitPage.query() :
-    which === 2 ? netsplitPage.baseUrl() : netsplitPage.words;
+    which === 2 ? netsplitPage.baseUrl() : which === 3 ? netsplitPage.words : netsplitPage.handedOver || "";
   const length = lengthBytesUTF8(text) + 1;
   const address = _malloc(length);
   stringToUTF8(text, address, length);
   return address;
 });
+EM_JS(void, page_fetch, (const char* path), { netsplitPage.fetchFile(UTF8ToString(path)); });
+EM_JS(void, page_need_workbench, (), { netsplitPage.needWorkbench(); });
 EM_JS(void, page_copy, (const char* text), { netsplitPage.copyText(UTF8ToString(text)); });
 EM_JS(int, page_edit_code, (int insists), { return netsplitPage.editCode(Boolean(insists)) ? 1 : 0; });
 EM_JS(void, page_show_code_line, (const char* place), {
@@ -129,29 +131,12 @@ EM_JS(char*, page_kept, (const char* name), {
   stringToUTF8(text, address, length);
   return address;
 });
-EM_JS(char*, page_aws_lists, (const char* service), {
-  const text = netsplitPage.awsLists(UTF8ToString(service));
-  const length = lengthBytesUTF8(text) + 1;
-  const address = _malloc(length);
-  stringToUTF8(text, address, length);
-  return address;
-});
 // clang-format on
-
-// The linker takes this definition, and so leaves out the core's with its lists.
-std::optional<netsplit::aws::ServiceLists> netsplit::aws::lists_of_other_service(std::string_view name) {
-  char* given = page_aws_lists(std::string(name).c_str());
-  const std::string text = given;
-  std::free(given);
-  const std::size_t tab = text.find('\t');
-  if (tab == std::string::npos) return std::nullopt;
-  return ServiceLists{text.substr(0, tab), text.substr(tab + 1)};
-}
 
 namespace netsplit::page {
 namespace {
 
-enum Text { kHash, kQuery, kBase, kWords };
+enum Text { kHash, kQuery, kBase, kWords, kHandedOver };
 
 struct Attempt {
   BrowserPlatform* platform;
@@ -246,6 +231,7 @@ bool prefers_dark() { return page_prefers_dark() != 0; }
 bool prefers_reduced_motion() { return page_prefers_reduced_motion() != 0; }
 std::string hash() { return text_of(kHash); }
 std::string query() { return text_of(kQuery); }
+std::string handed_over() { return text_of(kHandedOver); }
 std::string words() { return text_of(kWords); }
 
 std::string query_field(const std::string& name) {
@@ -257,6 +243,10 @@ std::string query_field(const std::string& name) {
 }
 
 void BrowserPlatform::copy(const std::string& text) { page_copy(text.c_str()); }
+void BrowserPlatform::fetch(const std::string& path) { page_fetch(path.c_str()); }
+void BrowserPlatform::need_workbench() {
+  if (!has_all_scenario_texts()) page_need_workbench();
+}
 void BrowserPlatform::choose_file() { page_open_file(); }
 bool BrowserPlatform::edit_code(bool insists) { return page_edit_code(insists ? 1 : 0) != 0; }
 

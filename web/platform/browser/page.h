@@ -42,12 +42,16 @@ bool prefers_reduced_motion();
 std::string hash();
 std::string words();  ///< a translation, as take_words wants it; empty in English
 std::string query();
+/// What App::hand_over of the player before this program has returned; empty if there was none.
+std::string handed_over();
 /// The value of a query's field; empty when there is none.
 std::string query_field(const std::string& name);
 
 class BrowserPlatform final : public Platform {
  public:
   void copy(const std::string& text) override;
+  void fetch(const std::string& path) override;
+  void need_workbench() override;
   void choose_file() override;
   bool edit_code(bool insists) override;
   void show_code_line(const std::string& place) override;

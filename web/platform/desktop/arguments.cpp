@@ -1,7 +1,7 @@
 #include <cstdlib>
 
+#include "core/base/code_permission.h"
 #include "core/base/leading_number.h"
-#include "core/script/program.h"
 #include "web/platform/desktop/desktop.h"
 
 namespace netsplit {
@@ -15,7 +15,7 @@ std::string read_arguments(const std::vector<std::string>& arguments, DesktopOpt
     } else if (a == "--embed") {
       options.embed = true;
     } else if (a == "--allow-code") {
-      script::allow_code();
+      allow_code();
     } else if (a == "--reduced-motion") {
       options.reduced_motion = true;
     } else if (a == "--help" || a == "-h") {

@@ -15,11 +15,11 @@
 #include "imgui.h"
 #include "imgui_impl_opengl3.h"
 #include "imgui_impl_sdl2.h"
-#include "web/app/app.h"
 #include "web/platform/desktop/installed_fonts.h"
 #include "web/platform/desktop/sweep_threads.h"
 #include "web/platform/desktop/watched_file.h"
 #include "web/views/export/bitmap.h"
+#include "web/workbench/workbench.h"
 
 namespace netsplit {
 namespace {
@@ -246,7 +246,7 @@ class Desktop {
     file_ = WatchedFile(path);
     const auto text = read_file(path);
     if (text)
-      app_.open_anything(*text, name);
+      app_.files().open_anything(*text, name);
     else
       app_.refuse(name, "found no file of that name that can be read, expected a scenario");
   }
@@ -266,14 +266,14 @@ class Desktop {
   }
 
   void take_results() {
-    for (const auto& [worker, line] : platform_.sweep.take()) app_.swept(worker, line, seconds());
+    for (const auto& [worker, line] : platform_.sweep.take()) app_.sweeps().take(worker, line, seconds());
   }
 
   void reload_if_edited() {
     if (file_.none() || seconds() - looked_at_ < kWatchEvery) return;
     looked_at_ = seconds();
     if (!file_.changed()) return;
-    if (const auto text = read_file(file_.path())) app_.reopen(*text, file_.path().filename().string());
+    if (const auto text = read_file(file_.path())) app_.files().reopen(*text, file_.path().filename().string());
   }
 
   bool frame(double now, double delta) {
@@ -288,7 +288,7 @@ class Desktop {
   DesktopOptions options_;
   Window window_;
   DesktopPlatform platform_;
-  App app_;
+  Workbench app_;
   WatchedFile file_;
   double looked_at_ = 0;
   bool running_ = true;

@@ -1,4 +1,4 @@
-# Dear ImGui, ImPlot, SDL2, the panels, and the two programs around them: netsplit-desktop and the page.
+# Dear ImGui, ImPlot, SDL2, the libraries of web/, and the programs around them: netsplit-desktop and the page.
 
 add_library(dep_imgui STATIC "${imgui_dir}/imgui.cpp" "${imgui_dir}/imgui_draw.cpp" "${imgui_dir}/imgui_tables.cpp"
   "${imgui_dir}/imgui_widgets.cpp" "${imgui_dir}/imgui_demo.cpp" "${imgui_dir}/misc/cpp/imgui_stdlib.cpp")
@@ -68,7 +68,6 @@ endif()
 netsplit_embed_shaders(netsplit_shaders)
 netsplit_embed_fonts(netsplit_fonts)
 
-netsplit_sources(ui_sources IN web/*.cpp EXCEPT web/platform web/toolchain web/page)
 target_compile_options(dep_imgui PRIVATE ${NETSPLIT_OPTIONS_hot})
 foreach(target dep_imgui_backend dep_implot dep_md4c)
   target_compile_options(${target} PRIVATE ${NETSPLIT_OPTIONS_cold})
@@ -79,21 +78,37 @@ list(TRANSFORM background_rows REPLACE "(.+)" "#include \"\\1\"\n")
 string(JOIN "" background_rows ${background_rows})
 file(CONFIGURE OUTPUT "${NETSPLIT_GENERATED}/background/background_messages.def" CONTENT "${background_rows}" @ONLY)
 set(ui_headers imgui.h web/views/common/panel.h)
-netsplit_library(netsplit_ui SOURCES ${ui_sources} PRECOMPILE ${ui_headers}
-  USES netsplit_flags netsplit_core netsplit_shaders netsplit_fonts dep_imgui dep_implot dep_md4c dep_opengl)
-target_include_directories(netsplit_ui_hot PRIVATE "${NETSPLIT_GENERATED}/background")
-
+# Where a null pointer would be followed, an index is beyond the end or a precondition fails, tests stop at once; WebAssembly goes on.
+set(ui_options "")
 if(NOT EMSCRIPTEN)
-  # Where a null pointer would be followed, an index is beyond the end or a precondition fails, tests stop at once; WebAssembly goes on.
-  foreach(part netsplit_ui_hot netsplit_ui_cold)
-    target_compile_options(${part} PRIVATE -D_GLIBCXX_ASSERTIONS -UNDEBUG)
-  endforeach()
-  netsplit_sources(desktop_sources IN web/platform/desktop/*.cpp)
-  if(desktop_sources)
-    add_executable(netsplit-desktop ${desktop_sources})
-    find_package(Fontconfig REQUIRED)
-    target_link_libraries(netsplit-desktop PRIVATE netsplit_cli netsplit_ui dep_imgui_backend Fontconfig::Fontconfig)
-  endif()
-else()
-  include(page)
+  set(ui_options -D_GLIBCXX_ASSERTIONS -UNDEBUG)
 endif()
+
+# The workbench has every folder of web/ that the two libraries below it do not name.
+netsplit_sources(workbench_sources IN web/*.cpp EXCEPT web/platform web/toolchain web/page)
+set(stage_sources ${workbench_sources})
+list(FILTER stage_sources INCLUDE REGEX
+  "^${PROJECT_SOURCE_DIR}/web/(base/|model/[a-z_]+\\.cpp|model/(run|nodes|futures|lesson|gallery)/|views/(common|scene)/)")
+set(player_sources ${workbench_sources})
+list(FILTER player_sources INCLUDE REGEX
+  "^${PROJECT_SOURCE_DIR}/web/(model/(actions|figure)|views/(panels|figure|gallery|sheets)|app)/")
+list(REMOVE_ITEM workbench_sources ${stage_sources} ${player_sources})
+
+netsplit_library(netsplit_stage SOURCES ${stage_sources} PRECOMPILE ${ui_headers} OPTIONS ${ui_options}
+  INCLUDES "${NETSPLIT_GENERATED}/background"
+  USES netsplit_lesson netsplit_shaders netsplit_fonts dep_imgui dep_md4c dep_opengl)
+netsplit_library(netsplit_player SOURCES ${player_sources} PRECOMPILE ${ui_headers} OPTIONS ${ui_options} USES netsplit_stage)
+netsplit_library(netsplit_workbench SOURCES ${workbench_sources} PRECOMPILE ${ui_headers} OPTIONS ${ui_options}
+  USES netsplit_player netsplit_tools dep_implot)
+
+if(EMSCRIPTEN)
+  include(page)
+  return()
+endif()
+
+netsplit_sources(desktop_sources IN web/platform/desktop/*.cpp)
+add_executable(netsplit-desktop ${desktop_sources})
+find_package(Fontconfig REQUIRED)
+netsplit_link(netsplit-desktop LIBRARIES netsplit_cli netsplit_workbench dep_imgui_backend netsplit_scenarios
+  FAMILIES ${NETSPLIT_FAMILIES} TOOLS)
+target_link_libraries(netsplit-desktop PRIVATE netsplit_flags Fontconfig::Fontconfig)

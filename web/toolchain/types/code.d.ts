@@ -5,7 +5,7 @@ interface SourceFile { name: string; text: string }
 /** A line of a program, with the error there if it has one. */
 interface CodePlace { file?: string; line?: number; why?: string }
 
-/** App::code_scenario */
+/** OwnCode::code_scenario */
 interface CodeScenario {
   name: string;
   /** Under which the reader's version of the files is stored. For an exercise, its name. */

@@ -3,7 +3,7 @@
 /** An object of that JSON. The program validates it. */
 type LessonPart = Record<string, any>;
 
-/** App::authoring_json */
+/** Authoring::authoring_json */
 interface Authoring {
   name: string;
   text: string;

@@ -7,13 +7,12 @@
 #include "web/model/aws/may_answer.h"
 #include "web/model/aws/reach_question.h"
 #include "web/model/aws/tree_rows.h"
+#include "web/model/view_ids.h"
 #include "web/views/common/view.h"
 
 namespace netsplit {
 
 /// A lesson's step says `aws` (the tree), `aws/tree/NAME` (the blast radius of the item with this name or key), `aws/may` or
-/// `aws/reach` (the latest refusal), `aws/may/PRINCIPAL ACTION RESOURCE`, or `aws/reach/FROM TO PORT`.
-inline constexpr std::string_view kAwsView = "aws";
 
 /// A cloud's tree with its blast radii, "May it?" and "Can it reach it?", for the scenario or for the reader's files.
 class AwsView final : public View {

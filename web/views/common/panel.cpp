@@ -1,8 +1,6 @@
 #include "web/views/common/panel.h"
 
 #include <utility>
-#include "web/model/figure/figure_player.h"
-#include "web/model/incident/incident_game.h"
 
 namespace netsplit {
 
@@ -18,9 +16,6 @@ PanelContext PanelContext::with_theme(const Theme& theme) const {
           verdict,
           judge,
           lesson,
-          shrinking,
-          sweeper,
-          cures,
           futures,
           before,
           selection,
@@ -30,11 +25,15 @@ PanelContext PanelContext::with_theme(const Theme& theme) const {
           seeking,
           pointed,
           figure,
-          incident};
+          incident,
+          activity_picture,
+          shrinking,
+          sweeper,
+          cures};
 }
 
 std::shared_ptr<const LessonPicture> PanelContext::picture() const {
-  return figure ? figure->picture() : incident ? incident->picture() : lesson.picture();
+  return figure || incident ? activity_picture : lesson.picture();
 }
 
 }  // namespace netsplit

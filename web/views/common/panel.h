@@ -1,4 +1,5 @@
 #pragma once
+#include <memory>
 #include <vector>
 
 #include "core/scenario/scenario.h"
@@ -13,16 +14,27 @@
 #include "web/model/run/previous_run.h"
 #include "web/model/run/run_index.h"
 #include "web/model/run/selection.h"
-#include "web/model/run/shrinking.h"
 #include "web/model/run/store_judge.h"
 #include "web/model/run/story.h"
-#include "web/model/sweep/cures.h"
-#include "web/model/sweep/sweeper.h"
 
 namespace netsplit {
 
+class Cures;
 class FigurePlayer;
 class IncidentGame;
+class Sweeper;
+struct PanelContext;
+
+/// The search for the smallest run, as the panels around the stage show it.
+class ShrinkPanel {
+ public:
+  virtual ~ShrinkPanel() = default;
+  virtual bool working() const = 0;
+  /// The open run is the smallest known one.
+  virtual bool has_story() const = 0;
+  /// Draws the progress, or the way back and the story. False if it has neither progress nor a story.
+  virtual bool draw(const PanelContext& context) const = 0;
+};
 
 /// The node whose name in a text is under the pointer. The stage marks it one frame later.
 struct PointedName {
@@ -41,9 +53,6 @@ struct PanelContext {
   const RunVerdict& verdict;
   const StoreJudge& judge;
   const LessonGuide& lesson;
-  const Shrinking& shrinking;
-  const Sweeper& sweeper;
-  const Cures& cures;
   const Futures& futures;
   const PreviousRun* before;  ///< the run that was open before this one; null when this is the first
   Selection& selection;
@@ -54,10 +63,15 @@ struct PanelContext {
   PointedName* pointed = nullptr;
   const FigurePlayer* figure = nullptr;  ///< this and the next are null unless one is under way
   const IncidentGame* incident = nullptr;
+  std::shared_ptr<const LessonPicture> activity_picture = {};  ///< of that figure or incident; may be null
+  const ShrinkPanel* shrinking = nullptr;                      ///< this and the next two are null in the player
+  const Sweeper* sweeper = nullptr;
+  const Cures* cures = nullptr;
 
   const World& world() const { return timeline.world(); }
   const Palette& colours() const { return ui.theme.colours; }
   const Fonts& fonts() const { return ui.theme.fonts; }
+  bool is_shrunk_run() const { return shrinking && shrinking->has_story(); }
   /// Of the figure, the incident or the lesson that is under way; may be null.
   std::shared_ptr<const LessonPicture> picture() const;
   /// The theme must outlive the result.

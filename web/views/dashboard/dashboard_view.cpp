@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/protocols/monitoring.h"
+#include "core/protocols/parts/monitoring/monitoring.h"
 #include "core/protocols/trace_store.h"
 #include "core/text/json_text.h"
 #include "icons.h"

@@ -7,12 +7,11 @@
 #include "web/model/dashboard/alert_watch.h"
 #include "web/model/dashboard/panel_reading.h"
 #include "web/model/dashboard/rule_answers.h"
+#include "web/model/view_ids.h"
 #include "web/views/common/view.h"
 #include "web/views/dashboard/query_line.h"
 
 namespace netsplit {
-
-inline constexpr std::string_view kDashboardView = "dashboard";
 
 /// What the run's monitoring shows at the moment shown, beside what is true: panels, a line for PromQL, and the alerts.
 class DashboardView final : public View {

@@ -10,7 +10,7 @@
 #include "web/base/words.h"
 #include "web/model/draw/design_words.h"
 #include "web/views/draw/level_panel.h"
-#include "web/views/panels/why.h"
+#include "web/views/tabs/why.h"
 #include "web/views/trace_search/trace_search_view.h"
 
 namespace netsplit {

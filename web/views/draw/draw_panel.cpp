@@ -11,6 +11,7 @@
 #include "web/base/format.h"
 #include "web/base/widgets/text_fields.h"
 #include "web/base/words.h"
+#include "web/model/draw/main_settings.h"
 #include "web/model/draw/part_graph.h"
 #include "web/views/draw/level_panel.h"
 #include "web/views/draw/price_panel.h"
@@ -252,7 +253,14 @@ void DrawPanel::draw_part(const PanelContext& context, std::size_t part) {
 void DrawPanel::draw_settings(const PanelContext& context) {
   text_field(context.ui, "draw.search", query_,
              {.kind = FieldKind::line, .hint = tr("Search all settings"), .height = 28});
-  if (knobs_.draw_main(context, std::get<NodeId>(context.selection.what), query_) == 0 && !query_.empty())
+  const NodeId node = std::get<NodeId>(context.selection.what);
+  const auto choose = [&](const KnobGroup& group) {
+    std::span<const resource::Use> uses;
+    if (context.verdict.health) uses = context.verdict.health->resources;
+    return query_.empty() ? main_settings(group, context.world().host(node).role_name, uses)
+                          : find_settings(group, query_);
+  };
+  if (knobs_.draw_chosen(context, node, choose) == 0 && !query_.empty())
     paragraph(context.ui, context.fonts().regular12, context.colours().muted, tr("It has no such setting."));
 }
 

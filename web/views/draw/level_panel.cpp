@@ -4,8 +4,8 @@
 
 #include "icons.h"
 #include "web/base/words.h"
-#include "web/model/actions/level_actions.h"
 #include "web/model/draw/design_words.h"
+#include "web/model/tool_actions/level_actions.h"
 
 namespace netsplit {
 

@@ -10,27 +10,25 @@
 #include "web/views/common/panel.h"
 #include "web/views/scene/layout/camera.h"
 #include "web/views/scene/menus.h"
+#include "web/views/scene/parts_picture.h"
 #include "web/views/scene/walk.h"
 
 namespace netsplit {
 
 /// The system as boxes and lines, in place of the stage. While it is drawn, a box is dragged to move it, and its handle to connect it.
-class PartsCanvas {
+class PartsCanvas final : public PartsPicture {
  public:
   PartsCanvas(Drawing& drawing, const Design& design) : drawing_(drawing), design_(design) {}
 
-  /// Takes the open run. Returns whether this picture can show it.
-  bool follow(const PanelContext& context);
-  /// REQUIRES: `follow` returned true in this frame.
-  void draw(const PanelContext& context, const StageContext& stage, Rect rect, std::vector<Command>& commands);
-  void pinch(const TwoFingers::Move& move);
-  void walk() { walk_.begin(); }
-  void change_setting(NodeId node) { menus_.change_setting(node); }
-  bool animating() const { return menus_.is_moving() || !standings_.up_to_date(); }
-  ImVec2 node_position(NodeId node) const;
-  std::span<const Box> taken() const { return taken_; }
-  /// Each line with its traffic, for the text view.
-  std::vector<std::string> lines_in_words() const;
+  bool follow(const PanelContext& context) override;
+  void draw(const PanelContext& context, const StageContext& stage, Rect rect, std::vector<Command>& commands) override;
+  void pinch(const TwoFingers::Move& move) override;
+  void walk() override { walk_.begin(); }
+  void change_setting(NodeId node) override { menus_.change_setting(node); }
+  bool animating() const override { return menus_.is_moving() || !standings_.up_to_date(); }
+  ImVec2 node_position(NodeId node) const override;
+  std::span<const Box> taken() const override { return taken_; }
+  std::vector<std::string> lines_in_words() const override;
 
  private:
   static constexpr std::size_t kNone = Drawing::kNone;

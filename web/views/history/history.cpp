@@ -12,7 +12,7 @@
 #include "icons.h"
 #include "web/base/format.h"
 #include "web/base/words.h"
-#include "web/views/panels/history.h"
+#include "web/views/tabs/history.h"
 
 namespace netsplit {
 namespace {

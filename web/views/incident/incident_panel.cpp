@@ -11,6 +11,7 @@
 #include "web/base/format.h"
 #include "web/base/widgets/card.h"
 #include "web/base/words.h"
+#include "web/model/incident/incident_game.h"
 #include "web/model/incident/incident_words.h"
 #include "web/views/common/prose.h"
 #include "web/views/panels/lesson_parts.h"

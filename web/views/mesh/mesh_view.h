@@ -4,11 +4,10 @@
 #include <vector>
 
 #include "web/model/mesh/mesh_layout.h"
+#include "web/model/view_ids.h"
 #include "web/views/common/view.h"
 
 namespace netsplit {
-
-inline constexpr std::string_view kMeshView = "mesh";
 
 /// The service graph of each mesh at the moment shown, the latest requests, and what one of them met on its way.
 class MeshView final : public View {

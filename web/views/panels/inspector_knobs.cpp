@@ -12,7 +12,6 @@
 #include "web/base/format.h"
 #include "web/base/widgets/card.h"
 #include "web/base/words.h"
-#include "web/model/draw/main_settings.h"
 #include "web/model/knob_scale.h"
 
 namespace netsplit {
@@ -126,16 +125,13 @@ void KnobPanel::draw_node(const PanelContext& context, NodeId id) {
   }
 }
 
-std::size_t KnobPanel::draw_main(const PanelContext& context, NodeId id, std::string_view query) {
+std::size_t KnobPanel::draw_chosen(const PanelContext& context, NodeId id, const ChooseKnobs& choose) {
   follow(context);
   const std::vector<KnobGroup>& groups = context.futures.knobs();
   const auto group =
       std::find_if(groups.begin(), groups.end(), [&](const KnobGroup& g) { return g.turns(index_of(id)); });
   if (group == groups.end()) return 0;
-  std::span<const resource::Use> uses;
-  if (context.verdict.health) uses = context.verdict.health->resources;
-  const std::vector<const Knob*> knobs =
-      query.empty() ? main_settings(*group, context.world().host(id).role_name, uses) : find_settings(*group, query);
+  const std::vector<const Knob*> knobs = choose(*group);
   draw_chips(context, knobs);
   return knobs.size();
 }

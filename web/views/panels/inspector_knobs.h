@@ -1,5 +1,6 @@
 #pragma once
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -18,8 +19,9 @@ class KnobPanel {
   void draw_link(const PanelContext& context, NodeId from, NodeId to);
   /// Of the run, its network and what happens in it.
   void draw_run(const PanelContext& context);
-  /// Only the main ones of a node, or those that a query finds. Returns how many it has drawn.
-  std::size_t draw_main(const PanelContext& context, NodeId id, std::string_view query);
+  using ChooseKnobs = std::function<std::vector<const Knob*>(const KnobGroup&)>;
+  /// Only some of a node's settings. Returns how many it has drawn.
+  std::size_t draw_chosen(const PanelContext& context, NodeId id, const ChooseKnobs& choose);
 
  private:
   void follow(const PanelContext& context);

@@ -18,7 +18,7 @@ namespace {
 /// Only what is unfolded is read from the script.
 class VariableTree {
  public:
-  VariableTree(const PanelContext& context, const script::Machine& machine) : context_(context), machine_(machine) {}
+  VariableTree(const PanelContext& context, const Role& role) : context_(context), role_(role) {}
 
   /// A value without members unfolds to its text, which the row may have cut.
   void draw(const script::Variable& variable, std::uint32_t position, const std::string& id, bool changed = false) {
@@ -32,7 +32,7 @@ class VariableTree {
         paragraph(context_.ui, context_.fonts().regular12, context_.colours().muted,
                   trf("Only {} levels unfold.", kMostLevels));
       else
-        draw_members(0, machine_.members(path_, 0, 0).total, id);
+        draw_members(0, script_members(role_, path_, 0, 0).total, id);
       ImGui::Unindent(kLevelIndent);
     }
     path_.pop_back();
@@ -48,7 +48,7 @@ class VariableTree {
 
   void draw_members(std::uint32_t first, std::uint32_t end, const std::string& id) {
     if (end - first > kMembersAGroup) return draw_groups(first, end, id);
-    const script::Members members = machine_.members(path_, first, end);
+    const script::Members members = script_members(role_, path_, first, end);
     for (const script::Variable& member : members.selected) draw(member, first++, id + '/' + member.name);
   }
 
@@ -111,21 +111,21 @@ class VariableTree {
   }
 
   const PanelContext& context_;
-  const script::Machine& machine_;
+  const Role& role_;
   std::vector<std::uint32_t> path_;  ///< To the value that is being drawn.
 };
 
 }  // namespace
 
 bool draw_unfolding_variable(const PanelContext& context, NodeId id, const Described& item) {
-  const script::Machine* machine = script_of(context.world(), id);
-  if (!machine || item.kind != Described::Kind::field) return false;
-  const auto variables = machine->variables();
+  if (item.kind != Described::Kind::field) return false;
+  const Role& role = context.world().role(id);
+  const auto variables = script_variables(role);
   const auto found = std::find_if(variables.begin(), variables.end(), [&](const script::Variable& variable) {
     return variable.has_members && variable.name == item.name && variable.value == item.text;
   });
   if (found == variables.end()) return false;
-  VariableTree(context, *machine)
+  VariableTree(context, role)
       .draw(*found, static_cast<std::uint32_t>(found - variables.begin()), "variable." + item.name, item.changed);
   return true;
 }

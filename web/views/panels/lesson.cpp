@@ -190,7 +190,7 @@ float LessonPanel::draw_page(const PanelContext& context, float room, bool anoth
   if (frames_to_scroll_ > 0) context.ask(request::Work{});
   if (!guide.active()) {
     draw_offer(context);
-    if (context.shrinking.story()) draw_shrinking(context);
+    if (context.is_shrunk_run()) draw_shrinking(context);
   } else if (guide.at_verdict()) {
     if (has_figure_ && !context.figure &&
         button(context.ui, "lesson.figure", {.icon = ICON_SLIDERS_HORIZONTAL, .label = tr("Play with the figure")}))

@@ -171,7 +171,17 @@ void draw_claims(const PanelContext& context) {
                                         .tip = tr("See what led to it, and what would have saved us")}))
       context.ask(request::ShowView{"why"});
   }
-  if (!context.shrinking.story()) draw_shrinking(context);
+  if (!context.is_shrunk_run()) draw_shrinking(context);
+}
+
+void draw_shrinking(const PanelContext& context) {
+  if (context.panes.embed || (context.shrinking && context.shrinking->draw(context)) || context.verdict.claim.empty())
+    return;
+  if (button(context.ui, "shrink.begin",
+             {.icon = ICON_MINIMIZE,
+              .label = tr("Shrink this run"),
+              .tip = tr("Look for the smallest run that breaks the same claim, and tell step by step how it happens")}))
+    context.ask(request::Shrink{request::Shrink::What::begin});
 }
 
 void draw_facts(const PanelContext& context) {

@@ -210,9 +210,9 @@ void draw_verdict(const PanelContext& context, const RunVerdict& verdict, ImVec2
 /// Draws the button that starts or stops shrinking beside a broken claim, if there is room.
 void draw_shrink(const PanelContext& context, const RunVerdict& verdict, ImVec2 at, float room) {
   using What = request::Shrink::What;
-  const bool working = context.shrinking.working();
+  const bool working = context.shrinking && context.shrinking->working();
   const bool in_tour = context.lesson.active() && context.scenario.topic == tour_path().id;
-  const bool offered = !verdict.claim.empty() && !context.shrinking.story() && !in_tour;
+  const bool offered = !verdict.claim.empty() && !context.is_shrunk_run() && !in_tour;
   if (context.panes.embed || !(working || offered)) return;
   ButtonLook look{.icon = working ? ICON_X : ICON_MINIMIZE,
                   .label = working ? tr("Cancel") : tr("Shrink"),

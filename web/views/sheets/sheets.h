@@ -14,7 +14,6 @@ namespace netsplit {
 /// `views`: what an embed can show.
 void draw_share(const PanelContext& context, const SharedRun& shared, std::span<const std::string> warnings,
                 std::span<const ViewName> views, bool& open);
-void draw_export(const PanelContext& context, const ExportOffer& offer, bool& open);
 void draw_source(const PanelContext& context, bool& open);
 void draw_about(const PanelContext& context, bool& open);
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "core/base/sort_stably.h"
-#include "core/search/command_words.h"
+#include "core/timeline/command_words.h"
 #include "web/base/words.h"
 #include "web/model/run/story.h"
 

@@ -1,6 +1,6 @@
 #include <fmt/format.h>
 
-#include "core/search/outcome_words.h"
+#include "core/timeline/outcome_words.h"
 #include "web/base/format.h"
 #include "web/base/words.h"
 #include "web/model/run/story.h"

@@ -121,7 +121,7 @@ Hit hit_at(const Plane& plane, const std::vector<SweepCurve>& curves, ImVec2 mou
 }
 
 void tell_of(const PanelContext& context, const search::FigureSpec& figure, const Hit& hit) {
-  const search::SweepPlan& plan = context.sweeper.header().plan;
+  const search::SweepPlan& plan = context.sweeper->header().plan;
   const SweepCurve::Run& run = hit.curve->runs[hit.run];
   ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, ImVec2(10, 7));
   if (ImGui::BeginTooltip()) {

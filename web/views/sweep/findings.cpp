@@ -65,7 +65,7 @@ void draw_failing(const PanelContext& context, std::size_t variant, std::size_t 
             Theme::tone_icon(tone));
   paragraph(context.ui, context.fonts().regular14, context.ui.theme.tone(tone), share_words(title, seeds.size(), runs));
   Chips chips(context);
-  const search::SweepPlan& plan = context.sweeper.header().plan;
+  const search::SweepPlan& plan = context.sweeper->header().plan;
   const std::string tip = tr("Open the run with this seed where it breaks the claim");
   for (std::size_t i = 0; i < std::min(kChips, seeds.size()); ++i) {
     const std::uint64_t trial = (seeds[i] - plan.seeds.first) * plan.variants() + variant;
@@ -76,7 +76,7 @@ void draw_failing(const PanelContext& context, std::size_t variant, std::size_t 
 }
 
 void draw_claims(const PanelContext& context, std::size_t index) {
-  const search::SweepSummary::Variant& variant = context.sweeper.summary().variants()[index];
+  const search::SweepSummary::Variant& variant = context.sweeper->summary().variants()[index];
   std::string held;
   std::size_t number = 0;
   for (const auto& claim : variant.claims) {
@@ -126,7 +126,7 @@ void draw_quantiles(const PanelContext& context, const search::FigureSpec& figur
 }  // namespace
 
 void draw_findings(const PanelContext& context, std::size_t figure, const std::vector<SweepCurve>& curves) {
-  const Sweeper& sweeper = context.sweeper;
+  const Sweeper& sweeper = *context.sweeper;
   const auto& variants = sweeper.summary().variants();
   for (std::size_t i = 0; i < variants.size(); ++i) {
     if (variants[i].runs == 0) continue;

@@ -60,7 +60,7 @@ void SweepView::follow(const Sweeper& sweeper) {
 }
 
 void SweepView::draw(const PanelContext& context) {
-  follow(context.sweeper);
+  follow(*context.sweeper);
   const ImVec2 room = ImGui::GetContentRegionAvail();
   if (room.x < kWide) {
     scroll_by_finger(context.ui);
@@ -80,7 +80,7 @@ void SweepView::draw(const PanelContext& context) {
 }
 
 void SweepView::draw_invitation(const PanelContext& context) {
-  if (context.sweeper.begun()) return;
+  if (context.sweeper->begun()) return;
   ImGui::Indent(kMargin);
   paragraph(context.ui, context.fonts().regular14, context.colours().muted,
             tr("One run is one story. A sweep runs the scenario as it is written with many seeds, counts which claims "
@@ -103,8 +103,8 @@ void SweepView::draw_controls(const PanelContext& context, float width) {
   draw_buttons(context, wide);
   if (!wide) draw_vary(context, right - left);
   draw_progress(context, right - left);
-  if (!context.sweeper.complaint().empty())
-    paragraph(context.ui, context.fonts().regular14, context.ui.theme.tone(Tone::bad), context.sweeper.complaint());
+  if (!context.sweeper->complaint().empty())
+    paragraph(context.ui, context.fonts().regular14, context.ui.theme.tone(Tone::bad), context.sweeper->complaint());
   ImGui::Unindent(kMargin);
 }
 
@@ -148,7 +148,7 @@ void SweepView::draw_vary(const PanelContext& context, float width) {
 }
 
 void SweepView::draw_buttons(const PanelContext& context, bool wide) {
-  const Sweeper& sweeper = context.sweeper;
+  const Sweeper& sweeper = *context.sweeper;
   const bool same = sweeper.begun() && sweeper.choice() == choice_;
   if (sweeper.running()) {
     if (button(context.ui, "sweep.stop", {.icon = ICON_PAUSE, .label = tr("Stop"), .height = kControl}))
@@ -181,7 +181,7 @@ void SweepView::draw_buttons(const PanelContext& context, bool wide) {
 }
 
 void SweepView::draw_progress(const PanelContext& context, float width) {
-  const Sweeper& sweeper = context.sweeper;
+  const Sweeper& sweeper = *context.sweeper;
   if (!sweeper.begun()) return ImGui::Dummy({0, 0});
   const ImVec2 at = ImGui::GetCursorScreenPos();
   ImDrawList& out = *ImGui::GetWindowDrawList();
@@ -213,7 +213,7 @@ void SweepView::draw_curves(const PanelContext& context, ImVec2 size) {
   if (curves_.empty()) return ImGui::Dummy({size.x, 1});
   const ImVec2 corner = ImGui::GetCursorScreenPos();
   std::vector<std::string> titles;
-  for (const std::size_t f : figures_) titles.push_back(title_case(context.sweeper.header().figures[f].name));
+  for (const std::size_t f : figures_) titles.push_back(title_case(context.sweeper->header().figures[f].name));
   const std::vector<std::string_view> names(titles.begin(), titles.end());
   ImGui::PushID("figures");
   ImGui::SetCursorScreenPos({corner.x + 8, corner.y + 2});
@@ -221,7 +221,7 @@ void SweepView::draw_curves(const PanelContext& context, ImVec2 size) {
   ImGui::PopID();
   const float row = context.ui.pressable(32) + 4;
   ImGui::SetCursorScreenPos({corner.x, corner.y + row});
-  const search::FigureSpec& figure = context.sweeper.header().figures[drawn_figure_];
+  const search::FigureSpec& figure = context.sweeper->header().figures[drawn_figure_];
   if (const auto trial = draw_distributions(context, figure, curves_, {size.x, size.y - row}))
     context.ask(request::OpenTrial{*trial});
 }

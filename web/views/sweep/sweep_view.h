@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "web/model/sweep/sweep_curve.h"
+#include "web/model/sweep/sweeper.h"
 #include "web/views/common/view.h"
 
 namespace netsplit {

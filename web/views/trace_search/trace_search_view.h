@@ -4,11 +4,10 @@
 #include <vector>
 
 #include "web/model/trace_search/waterfall.h"
-#include "web/views/panels/traces.h"
+#include "web/model/view_ids.h"
+#include "web/views/tabs/traces.h"
 
 namespace netsplit {
-
-inline constexpr std::string_view kTracesView = "traces";
 
 /// The Traces tab. With a tracing system it shows what Jaeger has at the moment shown, and on request the truth. Without one, it
 /// shows the messages that each request caused.

@@ -5,9 +5,9 @@
 #include "scenarios_embedded.h"
 #include "web/model/aws/cloud_files.h"
 #include "web/model/aws/may_answer.h"
-#include "web/model/aws/own_ids.h"
 #include "web/model/aws/reach_question.h"
 #include "web/model/aws/tree_rows.h"
+#include "web/model/nodes/own_ids.h"
 
 namespace netsplit::aws_answers_test {
 namespace {

@@ -92,7 +92,7 @@ TEST_CASE("an answer that another tab has stored is not overwritten", "[lesson]"
   const std::string name = "course/gossip";
   const Lesson lesson = lesson_in(text_in_edition(name, kEdition));
   Desk desk;
-  desk.app->open_lesson(name, 2);
+  desk.app->open({.scenario = std::string(name), .step = 2});
   desk.rest();
   const std::string place = place_of_lesson(name);
   desk.page.keep(place, all_done(lesson).to_text(lesson));

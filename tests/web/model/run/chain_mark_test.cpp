@@ -4,6 +4,7 @@
 
 #include "core/search/why/why.h"
 #include "tests/web/troubles.h"
+#include "web/model/why/chain_marks.h"
 
 namespace netsplit::chain_mark_test {
 namespace {

@@ -1,4 +1,4 @@
-#include "web/model/run/trace_list.h"
+#include "web/model/trace_search/trace_list.h"
 
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>

@@ -160,7 +160,7 @@ TEST_CASE("pasted files open the view, and stay out of the run and its link", "[
   desk.app->show("share");
   desk.rest();
   CHECK(!desk.has_widget("share.private"));
-  REQUIRE(desk.app->open_anything(kPolicy, "pasted"));
+  REQUIRE(desk.app->files().open_anything(kPolicy, "pasted"));
   CHECK_THAT(desk.text(), ContainsSubstring("Allow s3:GetObject on arn:aws:s3:::books/*"));
   desk.click("aws.page.files");
   desk.click("aws.use.0.3");
@@ -169,11 +169,11 @@ TEST_CASE("pasted files open the view, and stay out of the run and its link", "[
   desk.click("aws.page.may");
   CHECK_THAT(desk.text(), ContainsSubstring("SCPs at root: Allow"));
   CHECK(desk.app->link_here().size() < link.size() + 16);
-  CHECK(!desk.app->open_anything(R"({"Statement": {"Efect": "Allow"}})", "bad.json"));
+  CHECK(!desk.app->files().open_anything(R"({"Statement": {"Efect": "Allow"}})", "bad.json"));
   CHECK_THAT(desk.state("notice"), ContainsSubstring("bad.json, line 1") && ContainsSubstring("Effect"));
-  desk.app->open_several({{"a.json", R"({"Vpcs": []})"}, {"notes.txt", "hello"}});
+  desk.app->files().open_several({{"a.json", R"({"Vpcs": []})"}, {"notes.txt", "hello"}});
   CHECK_THAT(desk.state("notice"), ContainsSubstring("pasted, a.json") && ContainsSubstring("Not used: notes.txt"));
-  desk.app->open_several({{"a.txt", "a"}, {"b.txt", "b"}});
+  desk.app->files().open_several({{"a.txt", "a"}, {"b.txt", "b"}});
   CHECK_THAT(desk.state("notice"), ContainsSubstring("found several files at once"));
   desk.click("notice.close");
   desk.click("aws.source");
@@ -186,7 +186,7 @@ TEST_CASE("pasted files open the view, and stay out of the run and its link", "[
 
 TEST_CASE("an answer about files has no verdict of a run above it, until another run opens", "[aws view]") {
   Reader desk("raft/leader_crash");
-  REQUIRE(desk.app->open_anything(kPolicy, "pasted"));
+  REQUIRE(desk.app->files().open_anything(kPolicy, "pasted"));
   desk.rest();
   CHECK(desk.has_widget("top.title"));
   CHECK_FALSE(desk.has_widget("top.verdict"));
@@ -211,7 +211,7 @@ TEST_CASE("the badge says that a DNS record was empty, also after its repair", "
   Reader desk("aws/empty_record");
   const auto repair = with_json(find_embedded("aws/empty_record")->text, "/faults/-", R"({"at": "85s", "do": "tell",
     "node": "on-call", "request": {"change_record": {"name": "dynamodb", "nodes": "lb1"}}})");
-  REQUIRE(desk.app->open_anything(repair, "repaired.json"));
+  REQUIRE(desk.app->files().open_anything(repair, "repaired.json"));
   desk.pause();
   desk.text_at(80s);
   CHECK(desk.standing("dns") == "empty record");

@@ -125,7 +125,7 @@ TEST_CASE("Votes, requests and entries are no background, although a heartbeat h
 
 TEST_CASE("The event list hides heartbeats until they are asked for", "[picture]") {
   Desk desk;
-  desk.app->open_anything(scenario_of(R"({"name": "s1..s3", "role": "raft.server"})"), "idle.json");
+  desk.app->files().open_anything(scenario_of(R"({"name": "s1..s3", "role": "raft.server"})"), "idle.json");
   desk.app->seek_to(ms(5000));
   desk.arrive();
   const auto listed = [&] {

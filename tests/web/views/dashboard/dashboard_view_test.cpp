@@ -138,7 +138,7 @@ TEST_CASE("a dropped dashboard opens, has its variables, and names what it lacks
   Watcher desk(shop(), {1280, 1400});
   desk.app->ask("view.events");
   desk.rest();
-  REQUIRE(desk.app->open_anything(kGrafana, "mine.json"));
+  REQUIRE(desk.app->files().open_anything(kGrafana, "mine.json"));
   const std::string text = desk.text();
   CHECK_THAT(text, ContainsSubstring("Targets of api: Value 1"));
   CHECK_THAT(text, ContainsSubstring("api, 1"));
@@ -156,12 +156,12 @@ TEST_CASE("a dropped dashboard opens, has its variables, and names what it lacks
 
 TEST_CASE("a dropped dashboard opens on the faulty node, and names a label that the run lacks", "[dashboard]") {
   Watcher desk(shop(R"(, {"name": "aaa", "role": "service"})"), {1280, 1400});
-  REQUIRE(desk.app->open_anything(R"json({"title": "Mine", "schemaVersion": 39, "templating": {"list": [
+  REQUIRE(desk.app->files().open_anything(R"json({"title": "Mine", "schemaVersion": 39, "templating": {"list": [
       {"name": "host", "query": "label_values(up, instance)", "current": {"value": "elsewhere:9100"}},
       {"name": "job", "query": "label_values(up, job)"}]},
     "panels": [{"type": "stat", "title": "Errors of $job on $host", "targets": [
       {"expr": "sum(http_server_request_duration_seconds_count{instance=\"$host\",status=~\"5..\"}) or vector(0)"}]}]})json",
-                                  "mine.json"));
+                                          "mine.json"));
   CHECK_THAT(desk.text(), ContainsSubstring("Errors of api on api") &&
                               ContainsSubstring("rename_labels to http_response_status_code=status"));
   desk.click("dashboard.variable.host");
@@ -172,11 +172,11 @@ TEST_CASE("a dropped dashboard opens on the faulty node, and names a label that 
 
 TEST_CASE("a panel names its empty variable, and suggests no other name for the label", "[dashboard]") {
   Watcher desk(shop());
-  REQUIRE(desk.app->open_anything(R"json({"title": "Mine", "schemaVersion": 39, "templating": {"list": [
+  REQUIRE(desk.app->files().open_anything(R"json({"title": "Mine", "schemaVersion": 39, "templating": {"list": [
       {"name": "service", "query": "label_values(target_info, service_name)"}]},
     "panels": [{"type": "stat", "title": "Requests", "targets": [
       {"expr": "sum(http_server_request_duration_seconds_count{service_name=\"$service\"})"}]}]})json",
-                                  "mine.json"));
+                                          "mine.json"));
   CHECK_THAT(desk.text(),
              ContainsSubstring("the variable service has no value") && !ContainsSubstring("rename_labels"));
 }
@@ -198,7 +198,8 @@ TEST_CASE("an outage that cannot be judged yet says that a longer run may settle
 TEST_CASE("an outage that is open at the scenario's end is settled by playing on", "[dashboard]") {
   Watcher desk(shop());
   REQUIRE(desk.app->open_named("services/store_outage"));
-  REQUIRE(desk.app->open_anything("groups: [{name: a, rules: [{alert: Down, expr: up == 0, for: 5m}]}]", "rules.yml"));
+  REQUIRE(desk.app->files().open_anything("groups: [{name: a, rules: [{alert: Down, expr: up == 0, for: 5m}]}]",
+                                          "rules.yml"));
   CHECK_THAT(desk.text_at(60s), ContainsSubstring("Missed: Down was pending for 15 s") &&
                                     ContainsSubstring("played on to 6 min") &&
                                     ContainsSubstring("It is not over: jobs has moved"));
@@ -227,7 +228,7 @@ TEST_CASE("the export sheet saves the samples as OpenMetrics, also those after t
 
 TEST_CASE("a dropped rule file gives a timeline whose moments can be visited", "[dashboard]") {
   Watcher desk(shop());
-  REQUIRE(desk.app->open_anything(kRules, "rules.yml"));
+  REQUIRE(desk.app->files().open_anything(kRules, "rules.yml"));
   const std::string text = desk.text();
   CHECK_THAT(text, ContainsSubstring("Paged by ApiDown") && ContainsSubstring("QueueLong cannot be judged"));
   Time before{};
@@ -243,7 +244,7 @@ TEST_CASE("a dropped rule file gives a timeline whose moments can be visited", "
 
 TEST_CASE("a rule that the run cannot judge is explained by itself, and saved as tests", "[dashboard]") {
   Watcher desk(shop(), {1280, 1400});
-  REQUIRE(desk.app->open_anything(kRules, "rules.yml"));
+  REQUIRE(desk.app->files().open_anything(kRules, "rules.yml"));
   desk.text();
   desk.click("dashboard.rules");
   CHECK_THAT(desk.text(), ContainsSubstring("Explained 2 of 2") && ContainsSubstring("jobs_waiting goes from 5 to 10"));
@@ -256,7 +257,7 @@ TEST_CASE("a rule that the run cannot judge is explained by itself, and saved as
 
 TEST_CASE("a rule is named if one side of its `or` cannot be judged, and the other side still pages", "[dashboard]") {
   Watcher desk(shop());
-  REQUIRE(desk.app->open_anything(
+  REQUIRE(desk.app->files().open_anything(
       "groups:\n- name: a\n  rules:\n  - {alert: Down, expr: up == 0 or jobs_waiting > 5}\n", "rules.yml"));
   CHECK_THAT(desk.text(),
              ContainsSubstring("Paged by Down") && ContainsSubstring("the run has no metric jobs_waiting"));
@@ -269,7 +270,7 @@ TEST_CASE("a dropped file keeps the reader's choices", "[dashboard]") {
   desk.text();
   desk.click("dashboard.truth");
   const std::string chosen = desk.read("view", "/truth");
-  REQUIRE(desk.app->open_anything(kRules, "rules.yml"));
+  REQUIRE(desk.app->files().open_anything(kRules, "rules.yml"));
   desk.text();
   CHECK(desk.read("view", "/truth") == chosen);
 }
@@ -280,7 +281,8 @@ TEST_CASE("an alert that has another cause gets no credit for an outage", "[dash
     {"name": "api", "role": "service"}, {"name": "batch", "role": "service"}],
     "faults": [{"at": "60s", "do": "cut", "from": "users", "to": "api", "for": "60s"},
                {"at": "80s", "do": "crash", "node": "batch"}]})");
-  REQUIRE(desk.app->open_anything("groups:\n- name: mine\n  rules:\n  - {alert: Down, expr: up == 0}\n", "rules.yml"));
+  REQUIRE(desk.app->files().open_anything("groups:\n- name: mine\n  rules:\n  - {alert: Down, expr: up == 0}\n",
+                                          "rules.yml"));
   CHECK_THAT(desk.text(),
              ContainsSubstring("0 paged, 1 missed") && ContainsSubstring("it also fires in a run without the outage"));
 }

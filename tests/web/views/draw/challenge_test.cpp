@@ -48,7 +48,7 @@ struct Player : Designer {
     return shown("level.lost");
   }
   void write(const std::string& place, std::string_view value) {
-    app->write(with_value_at(text(), place, value).value());
+    app->designs().write(with_value_at(text(), place, value).value());
     arrive();
     rest();
   }
@@ -138,7 +138,7 @@ TEST_CASE("a second change that comes while the run is replayed returns to the s
   desk.click("part.web");
   desk.click_without_waiting("draw.count.more");
   REQUIRE(desk.time() < 19'000'000'000);
-  desk.app->write(with_value_at(desk.text(), "/nodes/1/cpu/cores", "2").value());
+  desk.app->designs().write(with_value_at(desk.text(), "/nodes/1/cpu/cores", "2").value());
   desk.arrive();
   CHECK(desk.time() == 19'000'000'000);
 }
@@ -197,7 +197,7 @@ TEST_CASE("a step is handed to workers behind a queue", "[design][challenge]") {
 
 TEST_CASE("a challenge is homework, and the grader judges each design again", "[design][challenge]") {
   Player desk;
-  REQUIRE(desk.app->open_anything(homework::link_to({"Week 1", {kGrow}}), "link"));
+  REQUIRE(desk.app->files().open_anything(homework::link_to({"Week 1", {kGrow}}), "link"));
   desk.open();
   desk.write("/nodes/1/cpu/cores", "2");
   REQUIRE(desk.test().empty());
@@ -218,7 +218,7 @@ TEST_CASE("a teacher's own challenge is graded by the teacher's copy", "[design]
   const std::string name = homework::own_lesson_name(text);
   const homework::Assignment assignment{"Week 2", {name}, {{name, text}}};
   Player desk;
-  REQUIRE(desk.app->open_anything(homework::link_to(assignment), "link"));
+  REQUIRE(desk.app->files().open_anything(homework::link_to(assignment), "link"));
   desk.rest();
   desk.clicks({"homework.go_on"});
   desk.write("/nodes/1/cpu/cores", "2");
@@ -232,7 +232,8 @@ TEST_CASE("the worker's simulation replaces the estimate, until the system chang
   Designer desk;
   desk.wait_for_estimate();
   desk.rest();
-  do_design_job(limit_job(desk.text()), [&](const std::string& report) { desk.app->design_reported(report); });
+  do_design_job(limit_job(desk.text()),
+                [&](const std::string& report) { desk.app->designs().challenges().take_report(report); });
   desk.idle(1);
   CHECK(desk.page.mirror.find("Limit, simulated: 4") != std::string::npos);
   desk.clicks({"part.api", "draw.count.more"});

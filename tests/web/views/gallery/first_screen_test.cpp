@@ -217,10 +217,10 @@ TEST_CASE("each sample of a file gets an answer, also from the list for screen r
 
 TEST_CASE("a file that cannot be used is refused by its name, with the reason", "[gallery]") {
   Visit desk;
-  CHECK_FALSE(desk.app->open_anything("ALERT down\n  IF up == 0\n", "old.rules"));
+  CHECK_FALSE(desk.app->files().open_anything("ALERT down\n  IF up == 0\n", "old.rules"));
   desk.rest();
   CHECK_THAT(desk.page.mirror, ContainsSubstring("old.rules") && ContainsSubstring("syntax of Prometheus 1"));
-  CHECK_FALSE(desk.app->open_anything("Dear reader,\n", "letter.txt"));
+  CHECK_FALSE(desk.app->files().open_anything("Dear reader,\n", "letter.txt"));
   desk.rest();
   CHECK_THAT(desk.page.mirror, ContainsSubstring("letter.txt") && ContainsSubstring("no known format"));
 }
@@ -237,7 +237,7 @@ TEST_CASE("a broken history has no tick while it is being checked", "[gallery]")
   for (const int value : {1, 2})
     for (const char* type : {"invoke", "ok"}) add(kWriters, type, "read", value);
   Visit desk;
-  REQUIRE(desk.app->open_anything(history, "broken.edn"));
+  REQUIRE(desk.app->files().open_anything(history, "broken.edn"));
   desk.arrive();
   for (int frame = 0; frame < 20; ++frame) {
     desk.rest(2);
@@ -257,7 +257,7 @@ TEST_CASE("the reason for a stale read begins with the write that replaced its v
   add("write", 2);
   add("read", 0);
   Visit desk;
-  REQUIRE(desk.app->open_anything(history, "stale.edn"));
+  REQUIRE(desk.app->files().open_anything(history, "stale.edn"));
   desk.arrive();
   for (int i = 0; i < 300 && desk.state("verdict").find("earlier") == std::string::npos; ++i) desk.rest();
   CHECK_THAT(desk.state("verdict"), ContainsSubstring("go together with write 2") && ContainsSubstring("earlier"));
@@ -265,12 +265,12 @@ TEST_CASE("the reason for a stale read begins with the write that replaced its v
 
 TEST_CASE("kubectl shows the pods of manifests that name their own namespace", "[gallery]") {
   Visit desk;
-  REQUIRE(desk.app->open_anything(R"(apiVersion: v1
+  REQUIRE(desk.app->files().open_anything(R"(apiVersion: v1
 kind: Pod
 metadata: {name: till, namespace: shop}
 spec: {containers: [{name: till, image: "till:1"}]}
 )",
-                                  "pod.yaml"));
+                                          "pod.yaml"));
   desk.app->ask("view.kubectl");
   desk.app->seek_to(std::chrono::seconds{30});
   desk.arrive();
@@ -309,7 +309,8 @@ TEST_CASE("a sample's notice answers its question as the run does, and leaves th
 
 TEST_CASE("rules that are dropped on the first screen are explained, in front of a run with an outage", "[gallery]") {
   Visit desk;
-  REQUIRE(desk.app->open_anything("groups:\n- name: a\n  rules:\n  - {alert: Down, expr: up == 0}\n", "rules.yml"));
+  REQUIRE(
+      desk.app->files().open_anything("groups:\n- name: a\n  rules:\n  - {alert: Down, expr: up == 0}\n", "rules.yml"));
   desk.rest();
   CHECK_THAT(desk.read("view", "/text"), ContainsSubstring("Suppose up goes from 1 to 0"));
   CHECK(desk.state("scenario") == "store_outage");

@@ -22,11 +22,11 @@ TEST_CASE("the event of a broken claim or an alarm offers its explanation, and n
 
 TEST_CASE("once a node was told something, its settings are headed as those at the start") {
   Desk desk;
-  REQUIRE(desk.app->open_anything(R"({"version": 1, "until": "4s", "nodes": [
+  REQUIRE(desk.app->files().open_anything(R"({"version": 1, "until": "4s", "nodes": [
       {"name": "names", "role": "dns.server", "config": {"records": [{"name": "shop", "nodes": "api"}]}},
       {"name": "api", "role": "service"}],
     "faults": [{"at": "2s", "do": "tell", "node": "names", "request": {"set_record": {"name": "shop"}}}]})",
-                                  "told.json"));
+                                          "told.json"));
   desk.pause();
   const auto has_heading = [&](const char* node, Time at, const std::string& words) {
     desk.app->seek_to(at);
@@ -42,9 +42,10 @@ TEST_CASE("once a node was told something, its settings are headed as those at t
 
 TEST_CASE("a process that was stopped has exited, and only a lost host has crashed") {
   Desk desk;
-  REQUIRE(desk.app->open_anything(R"({"version": 1, "until": "4s", "nodes": [{"name": "api1..api2", "role": "service"}],
+  REQUIRE(desk.app->files().open_anything(
+      R"({"version": 1, "until": "4s", "nodes": [{"name": "api1..api2", "role": "service"}],
     "faults": [{"at": "1s", "do": "stop", "node": "api1"}, {"at": "1s", "do": "crash", "node": "api2"}]})",
-                                  "stopped.json"));
+      "stopped.json"));
   desk.pause();
   desk.app->seek_to(3s);
   desk.arrive();

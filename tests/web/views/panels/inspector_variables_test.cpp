@@ -20,8 +20,8 @@ on("echo", (m) => reply(m, { echo: m.body.echo }));)";
 
 struct Inspecting : CodeAllowed, Desk {
   Inspecting() {
-    REQUIRE(app->open_anything(with_program(test_scenario({.workload = "echo", .nodes = 2}), {{"node.js", kScript}}),
-                               "a.json"));
+    REQUIRE(app->files().open_anything(
+        with_program(test_scenario({.workload = "echo", .nodes = 2}), {{"node.js", kScript}}), "a.json"));
     pause();
     go_to(500ms);
     click(node("n0"));

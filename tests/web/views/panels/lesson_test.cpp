@@ -275,7 +275,7 @@ TEST_CASE("a slider runs the scenario anew with its value, and the end of the le
 
 TEST_CASE("the end of a lesson says which run its figures are from, and any other step resets the sliders") {
   Learner learner;
-  REQUIRE(learner.app->open_anything(
+  REQUIRE(learner.app->files().open_anything(
       R"({"version": 1, "until": "2s", "nodes": [{"name": "n1..n3", "role": "dynamo.server"}],
     "measures": [{"name": "crashes", "count": {"record": "crashed"}}],
     "lesson": {"verdict": "There were {crashes} crashes.", "steps": [{"text": "Look."}, {"text": "Slide.", "at": "1s", "sliders": [
@@ -298,11 +298,11 @@ TEST_CASE("the end of a lesson says which run its figures are from, and any othe
 
 TEST_CASE("a value that cannot be is refused in a line, and the slider stays where it was") {
   Learner learner;
-  REQUIRE(learner.app->open_anything(R"({"version": 1, "until": "2s", "nodes": [
+  REQUIRE(learner.app->files().open_anything(R"({"version": 1, "until": "2s", "nodes": [
       {"name": "n1..n5", "role": "dynamo.server", "config": {"copies": 3, "read_quorum": 3}}],
     "lesson": {"steps": [{"text": "Slide.", "at": "1s", "sliders": [
       {"name": "N", "path": "copies", "at_least": 2, "at_most": 5}]}]}})",
-                                     "small.json"));
+                                             "small.json"));
   learner.app->learn("go.0", {});
   learner.watch();
   learner.click("lesson.slider0.more");

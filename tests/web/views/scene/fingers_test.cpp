@@ -185,8 +185,8 @@ TEST_CASE("a notice covers no node, on a phone, on a desk and in an embed") {
     Desk desk({.embed = screen.embed}, nullptr, screen.size);
     REQUIRE(desk.app->open_named("raft/steady_state"));
     desk.rest();
-    REQUIRE_FALSE(
-        desk.app->open_anything(R"({"version": 1, "nodes": [{"name": "a", "role": "raft.sever"}]})", "wrong.json"));
+    REQUIRE_FALSE(desk.app->files().open_anything(R"({"version": 1, "nodes": [{"name": "a", "role": "raft.sever"}]})",
+                                                  "wrong.json"));
     desk.rest(40);
     const Rect notice = desk.widget("notice");
     for (const auto& [name, at] : desk.nodes()) {

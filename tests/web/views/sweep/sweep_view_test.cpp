@@ -33,7 +33,7 @@ struct Swept {
     desk.click("sweep.begin");
     REQUIRE(shop.shares.size() == 1);
     const std::string lines = shop.work(0, 1000);
-    desk.app->swept(0, lines, desk.seconds);
+    desk.app->sweeps().take(0, lines, desk.seconds);
     desk.rest();
     REQUIRE(own.begin(std::get<Scenario>(load_builtin("raft/split_votes")), {}, {100, vary}, 0));
     REQUIRE(own.take(0, lines, 1));

@@ -8,7 +8,7 @@
 #include "core/protocols/catalog.h"
 #include "core/protocols/console_of.h"
 #include "core/scenario/compare/side_by_side.h"
-#include "web/model/aws/account_labels.h"
+#include "web/model/nodes/account_labels.h"
 #include "web/views/common/background.h"
 #include "web/views/common/log_marks.h"
 #include "web/views/scene/layout/cluster_layout.h"

@@ -1,0 +1,393 @@
+#include "web/app/screen.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <charconv>
+#include <cmath>
+
+#include "core/lesson/moves.h"
+#include "core/text/json_edit.h"
+#include "core/text/plain_text.h"
+#include "icons.h"
+#include "web/base/words.h"
+#include "web/model/run/chain_mark.h"
+#include "web/views/common/fault_boundary.h"
+#include "web/views/common/withheld_verdict.h"
+#include "web/views/panels/notice.h"
+#include "web/views/panels/top_bar.h"
+#include "web/views/panels/transport.h"
+
+namespace netsplit {
+namespace {
+
+constexpr float kFirstSteps = 52;        ///< height of the first hint's strip
+constexpr float kDashboardShare = 0.5f;  ///< of the window's height, when the dashboard is asked for
+constexpr float kWhyShare = 0.36f;       ///< likewise, so that a period shows down to its fix
+// Bits of a link's panes.
+constexpr int kShowsParts = 16;
+constexpr int kShowsNodes = 32;
+
+/// Returns where the stage may begin below it.
+float draw_way_to_parts(const PanelContext& context, Rect rect) {
+  const ButtonLook look{.icon = ICON_BOX, .label = tr("Parts"), .tip = tr("Show parts as boxes")};
+  ImGui::SetCursorScreenPos({rect.max.x - button_width(context.ui, look) - 8, rect.min.y + 4});
+  if (button(context.ui, "stage.parts", look)) context.ask(request::TogglePane{request::Pane::parts});
+  return ImGui::GetItemRectMax().y;
+}
+
+}  // namespace
+
+bool is_map(std::string_view view) { return view == kMeshView || view == kAwsView; }
+
+bool is_shown_as_parts(const Scenario& scenario) {
+  return scenario.view.layout == "parts" || !json_at(scenario.text, "/nodes/0/position").empty();
+}
+
+Screen::Screen(const AppOptions& options, Platform& platform) : options_(options), no_tools_(platform) {
+  names_.push_back({kStageView, tr("Stage")});
+  names_.insert(names_.end(), views_.begin(), views_.end());
+  names_.push_back({kLessonView, tr("Lesson")});
+  choice_.embed = options.embed;
+  choice_.controls = controls_called(options.controls).value_or(EmbedControls::min);
+  choose(options.view);
+  choice_.large = options.embed && options.view != kStageView && is_view(options.view);
+}
+
+std::string Screen::complaint() const {
+  if (!options_.embed) return {};
+  if (!options_.view.empty() && !is_view(options_.view) && !is_view_with_moves(options_.view))
+    return trf("There is no view \"{}\", so this is the stage", one_line(options_.view, 30));
+  if (!options_.controls.empty() && !controls_called(options_.controls))
+    return trf("Controls can be none, min or full, not \"{}\"", one_line(options_.controls, 30));
+  return {};
+}
+
+Panes Screen::panes() const {
+  const ImVec2 size = ImGui::GetIO().DisplaySize;
+  PaneChoice choice = choice_;
+  // Between the side panes, the enlarged graph would be narrower than it is below them.
+  if (choice.large && shows_map()) {
+    choice.inspector = false;
+    choice.lesson = is_drawing() || (choice.lesson && choice.reading);
+  }
+  if (choice.presenting && !choice.reading) choice.lesson = choice.inspector = choice.lower = false;
+  choice.tall_view = shows_map();
+  choice.lesson_height_with_logs = shows_logs_ || shows_cards_ ? lesson_.height_before_answer() : 0;
+  return arrange_panes(size, choice);
+}
+
+bool Screen::shows_map() const { return chosen_view() && is_map(views_[static_cast<std::size_t>(tab_)].id); }
+
+bool Screen::is_view(std::string_view id) const {
+  return std::any_of(names_.begin(), names_.end(), [&](const ViewName& view) { return view.id == id; });
+}
+
+void Screen::toggle(request::Pane pane) {
+  bool& shown = pane == request::Pane::lesson      ? choice_.lesson
+                : pane == request::Pane::inspector ? choice_.inspector
+                : pane == request::Pane::large     ? choice_.large
+                : pane == request::Pane::parts     ? choice_.parts
+                                                   : choice_.lower;
+  shown = !shown;
+  offers_parts_ = offers_parts_ || choice_.parts;
+}
+
+/// Depends on the width and the text, never on the height: the page around an embed sets the height from it.
+float Screen::liked_height() const {
+  constexpr float kLeast = 240;
+  constexpr float kMost = 4000;
+  constexpr float kLeastLessonPicture = 400;
+  const float width = ImGui::GetIO().DisplaySize.x;
+  if (choice_.incident) return 720;
+  if (choice_.figure) return width < kWideFigure || choice_.reading ? 560 : 420;
+  PaneChoice picture_alone = choice_;
+  picture_alone.embedded_lesson = false;
+  const float around = 600 - arrange_panes({width, 600}, picture_alone).stage.height();
+  const float text = lesson_height_ + 16;
+  float inside = shown_view() == kLessonView && lesson_height_ > 0 ? text : width * 0.56f;
+  if (choice_.embedded_lesson)
+    inside = width >= kWideEmbed ? std::max(text, kLeastLessonPicture) : text + width * kLessonPictureShape;
+  return std::clamp(std::ceil(inside + around), kLeast, kMost);
+}
+
+/// Selects the tab with this id. The stage has no tab.
+void Screen::choose(std::string_view id) {
+  step_chose_tab_ = false;
+  if (id == kStageView) choice_.large = false;
+  const float share = id == kDashboardView || is_map(id) ? kDashboardShare : id == kWhyView ? kWhyShare : 0;
+  if (!choice_.reading)
+    choice_.lower_height = std::max(choice_.lower_height, std::round(ImGui::GetIO().DisplaySize.y * share));
+  if (id == kInspectorView && (options_.embed || phone())) tab_ = static_cast<int>(views_.size());
+  // On a phone and in an embed the lesson comes after the views and the inspector.
+  if (id == kLessonView) tab_ = static_cast<int>(views_.size()) + 1;
+  for (std::size_t i = 0; i < views_.size(); ++i)
+    if (views_[i].id == id) tab_ = static_cast<int>(i);
+}
+
+void Screen::open_view(std::string_view id) {
+  // A lesson in a small window has no tabs: the view replaces the stage, and the lesson's panel switches back.
+  const bool is_step_view = id == kStageView || id == kInspectorView || id == step_view_;
+  if (choice_.reading && has_one_picture(panes()) && (is_step_view || !options_.embed)) {
+    step_view_in_front_ = id != kStageView && id != kLessonView;
+    if (step_view_in_front_) show_step_view(id);
+    return;
+  }
+  choose(id);
+  if (options_.embed) choice_.large = id != kStageView;
+  choice_.step_view = false;
+  step_view_ = {};
+  choice_.lower = true;
+}
+
+void Screen::tell_view(std::string_view id, std::string_view what) {
+  open_view(id);
+  if (View* view = chosen_view()) view->choose(what);
+}
+
+void Screen::open_view_of_files(std::string_view id) {
+  open_view(id);
+  if (!choice_.reading) choice_.large = true;
+}
+
+void Screen::begin_run(const Scenario& scenario) {
+  show_parts(is_shown_as_parts(scenario));
+  inspector_ = Inspector();
+  if (shows_only_files()) choice_.large = false;
+}
+
+View* Screen::chosen_view() const {
+  return tab_ < static_cast<int>(views_.size()) ? &tools_->view(views_[static_cast<std::size_t>(tab_)].id) : nullptr;
+}
+
+std::string_view Screen::shown_view() const {
+  if (!choice_.large) return kStageView;
+  return chosen_view() ? views_[static_cast<std::size_t>(tab_)].id : kLessonView;
+}
+
+std::string Screen::words(const Playback& playback) const {
+  const PaneChoice& own = own_panes_ && !choice_.drawing ? *own_panes_ : choice_;
+  const bool large = choice_.large && !shows_only_files();  // A link has none of those files.
+  const int panes = (own.lesson ? 1 : 0) | (own.inspector ? 2 : 0) | (own.lower ? 4 : 0) | (large ? 8 : 0) |
+                    (choice_.parts   ? kShowsParts
+                     : offers_parts_ ? kShowsNodes
+                                     : 0);
+  const auto tab = std::min(static_cast<std::size_t>(tab_), views_.size() - 1);
+  return fmt::format("{} {:.0f} {} {}", panes, playback.unlimited() ? 0.0 : playback.speed() * 1e6, views_[tab].id,
+                     stage_.view());
+}
+
+void Screen::set_words(std::string_view words, Playback& playback) {
+  const auto word = [&] {
+    const std::string_view first = words.substr(0, words.find(' '));
+    words.remove_prefix(std::min(words.size(), first.size() + 1));
+    return first;
+  };
+  const auto number = [&](auto& n) {
+    const std::string_view digits = word();
+    return std::from_chars(digits.data(), digits.data() + digits.size(), n).ec == std::errc{};
+  };
+  int panes = 0;
+  std::uint32_t speed = 0;
+  if (!number(panes) || !number(speed)) return;
+  if (!options_.embed && ImGui::GetIO().DisplaySize.x >= kNarrowWidth) {
+    choice_.lesson = panes & 1;
+    choice_.inspector = panes & 2;
+    choice_.lower = panes & 4;
+    choice_.large = panes & 8;
+  }
+  if (panes & (kShowsParts | kShowsNodes)) {
+    offers_parts_ = true;
+    choice_.parts = panes & kShowsParts;
+  }
+  speed == 0 ? playback.set_unlimited() : playback.set_speed(speed / 1e6);
+  const std::string_view chosen = word();
+  // An embed shows the view named in its address, or else the view that the link's author had open.
+  if (!options_.embed || options_.view.empty()) choose(options_.embed && !(panes & 8) ? kStageView : chosen);
+  if (!words.empty()) stage_.set_view(words);
+}
+
+Screen::State Screen::state(const Playback& playback) const {
+  return {.words = words(playback),
+          .choice = choice_,
+          .own_panes = own_panes_,
+          .tab = tab_,
+          .narrow = narrow_,
+          .offers_parts = offers_parts_,
+          .view_of_step = view_of_step_,
+          .step_view = std::string(step_view_),
+          .step_view_in_front = step_view_in_front_,
+          .step_chose_tab = step_chose_tab_};
+}
+
+void Screen::restore(const State& state, Playback& playback) {
+  set_words(state.words, playback);
+  if (state.choice.reading) begin_step(state.view_of_step);
+  show_step_view(state.step_view);
+  choice_ = state.choice;
+  own_panes_ = state.own_panes;
+  tab_ = state.tab;
+  narrow_ = state.narrow;
+  offers_parts_ = state.offers_parts;
+  step_view_in_front_ = state.step_view_in_front;
+  step_chose_tab_ = state.step_chose_tab;
+}
+
+std::vector<std::string> Screen::picture_in_words() const {
+  std::vector<std::string> words = parts_ ? parts_->lines_in_words() : stage_.picture_in_words();
+  if (!chain_words_.empty()) words.insert(words.begin(), chain_words_);
+  if (!design_words_.empty()) words.insert(words.begin(), design_words_);
+  return words;
+}
+
+void Screen::pinch(const TwoFingers::Move& move) {
+  if (View* view = chosen_view(); view && view->pinch(move)) return;
+  parts_ ? parts_->pinch(move) : stage_.pinch(move);
+}
+
+void Screen::context_lost() {
+  stage_.on_context_lost();
+  tools_->context_lost();
+}
+
+/// Returns the notice's place. If that is the bottom of the stage, the stage ends above it, unless too little would remain.
+Rect Screen::make_room_for_notice(const PanelContext& context, const Notice& notice, bool large, Panes& panes) {
+  const ImVec2 size = notice_size(context, notice, panes.stage.width() - 16);
+  const View* view = large || !panes.lower.empty() ? chosen_view() : nullptr;
+  const std::span<const Box> in_view = view ? view->taken() : std::span<const Box>();
+  std::span<const Box> on_stage = large ? in_view : parts_ ? parts_->taken() : stage_.taken();
+  // The room that the stage has given up looks free. A notice that moved there would make the stage grow again.
+  const Box whole_stage{{panes.stage.min.x, panes.stage.min.y}, {panes.stage.max.x, panes.stage.max.y}};
+  if (docked_notice_ == size.y) on_stage = {&whole_stage, 1};
+  Panes coverable = panes;
+  if (choice_.embedded_lesson || choice_.reading)
+    coverable.lesson = {};  // A notice there would hide the lesson's Next button.
+  const Rect place = place_notice(size, coverable, on_stage, in_view);
+  const bool docked = place.min.y < panes.transport.max.y && place.max.y >= panes.transport.min.y;
+  docked_notice_ = docked ? size.y : 0;
+  const float end = std::min(panes.stage.max.y, place.min.y - 4);
+  if (docked && (options_.embed || end - panes.stage.min.y >= kLeastStageAboveNotice)) panes.stage.max.y = end;
+  return place;
+}
+
+void Screen::draw(const PanelContext& context, Panes panes, const Frame& frame, std::vector<Command>& commands) {
+  const bool in_activity = context.figure || context.incident;
+  const Notice* notice =
+      in_activity && frame.notice && frame.notice->tone != Tone::bad && !context.timeline.stopped_because()
+          ? nullptr
+          : frame.notice;
+  chain_words_.clear();
+  design_words_.clear();
+  // The hint has its own strip, so that it never covers a node.
+  if (frame.hint) panes.stage.max.y -= kFirstSteps;
+  const std::optional<int> large = tab_in_place_of_stage(panes);
+  Rect strip;
+  if (is_drawing() && !frame.bare && !choice_.presenting) {
+    strip = {panes.stage.min, {panes.stage.max.x, panes.stage.min.y + tools_->strip_height(context.ui)}};
+    panes.stage.min.y = strip.max.y;
+  }
+  if (!notice) docked_notice_ = 0;
+  const Rect place = notice ? make_room_for_notice(context, *notice, large.has_value(), panes) : Rect{};
+  const auto part = [&](const char* name, const Rect& rect, const std::function<void()>& draw_it) {
+    if (!rect.empty()) draw_guarded(context, name, rect, draw_it);
+  };
+  part(tr("The load"), strip, [&] {
+    const bool shows_view = (options_.embed ? choice_.large : choice_.lower) && chosen_view();
+    design_words_ = tools_->draw_strip(context, strip, shows_view ? views_[static_cast<std::size_t>(tab_)].id : "");
+  });
+  if (in_activity)
+    part(tr("The stage"), panes.stage, [&] { draw_activity(context, panes.stage, frame); });
+  else if (large)
+    draw_large(context, panes.stage, *large);
+  else
+    part(tr("The stage"), panes.stage, [&] { draw_stage(context, panes.stage, frame, commands); });
+  part(tr("The lower panel"), panes.step_view, [&] { draw_step_view(context, panes.step_view); });
+  if (notice) draw_notice(context, *notice, place);
+  // The run's verdict would be taken for one on the reader's files.
+  const std::string_view other_subject = tools_->files_in(shown_view());
+  part(tr("The top bar"), panes.top, [&] { draw_top_bar(context, panes.top, other_subject); });
+  part(tr("The lesson"), panes.lesson, [&] { draw_side(context, "lesson", panes.lesson); });
+  part(tr("The inspector"), panes.inspector, [&] { draw_side(context, "inspector", panes.inspector); });
+  part(tr("The timeline"), panes.transport, [&] { draw_transport(context, panes.transport); });
+  part(tr("The lower panel"), panes.lower, [&] { draw_lower(context, panes.lower); });
+  if (options_.embed && panes.transport.empty() && !in_activity) draw_open_mark(context, panes.stage);
+  follow_selection(context);
+}
+
+/// A lesson's picture has marks of its own, and a cause could answer the lesson's question.
+const ChainMark* Screen::chain_mark(const PanelContext& context) const {
+  const View* view = chosen_view();
+  return view && !context.lesson.picture() && !withholds_verdict(context) ? view->chain_mark(context) : nullptr;
+}
+
+void Screen::draw_stage(const PanelContext& context, Rect rect, const Frame& frame, std::vector<Command>& commands) {
+  const ComparedRun* beside = context.futures.beside();
+  const bool both = beside && beside->staged && !options_.embed;
+  if (both) rect = tools_->draw_compared(context, rect, frame.now, stage_);
+  if (begin_pane(context.ui, "stage", rect.min, rect.max, context.colours().background, {0, 0}, false)) {
+    const bool without_controls = options_.embed && choice_.controls == EmbedControls::none;
+    const RunVerdict verdict = shown_verdict(context);
+    // An embed has no top bar, and a phone's top bar has no text.
+    const bool withheld = withholds_verdict(context);
+    const bool alarming = (options_.embed || context.phone || choice_.presenting) && !frame.bare && !withheld &&
+                          !context.lesson.picture() && verdict.tone != Tone::good && verdict.tone != Tone::plain;
+    std::string asked;
+    const StageContext stage{.timeline = context.timeline,
+                             .scenario = context.scenario,
+                             .selection = context.selection,
+                             .ui = context.ui,
+                             .index = context.index,
+                             .real_seconds = frame.now,
+                             .reduced_motion = options_.reduced_motion,
+                             .embed = options_.embed || (both && context.phone),
+                             .bare = frame.bare || without_controls,
+                             .past = !context.timeline.at_live_edge(),
+                             .badge = alarming ? std::string_view(verdict.badge) : std::string_view(),
+                             .badge_tone = verdict.tone,
+                             .asked = &asked,
+                             .hides_violations = withheld,
+                             .shows_logs = shows_logs_ || (!context.phone && reports_logs(context.world())),
+                             .paused = !context.playback.playing(),
+                             .in_lesson = context.lesson.active(),
+                             .picture = stage_picture(context),
+                             .pointed = context.pointed ? context.pointed->shown : kNobody,
+                             .chain = chain_mark(context)};
+    if (stage.chain) chain_words_ = stage.chain->in_words(context.world());
+    shows_cards_ = stage.picture && !stage.picture->cards.empty();
+    // Two futures, logs and a followed message need the single nodes.
+    const bool wants_parts =
+        choice_.parts && !stage.picture && !both && !stage.shows_logs && stage_.followed() == kNoRecord;
+    parts_ = wants_parts ? tools_->parts_for(context) : nullptr;
+    if (!stage.bare) rect.min.y = draw_picture_switch(context, rect);
+    // A phone has no room for this row, and uses the menu.
+    if (offers_parts_ && !choice_.parts && !stage.picture && !stage.bare && (!context.phone || options_.embed))
+      rect.min.y = draw_way_to_parts(context, rect);
+    parts_ ? parts_->draw(context, stage, rect, commands) : stage_.draw(stage, rect.min, rect.max, commands);
+    if (!asked.empty() && !options_.embed) context.ask(request::ShowView{std::string(kConsoleView) + '/' + asked});
+  }
+  end_pane();
+}
+
+void Screen::draw_side(const PanelContext& context, const char* id, Rect rect) {
+  const bool left = rect.min.x <= 0;
+  const ImVec2 padding{left && choice_.drawing ? 10.0f : 16.0f, context.phone ? 8.0f : 14.0f};
+  if (begin_pane(context.ui, id, rect.min, rect.max, context.colours().surface, padding, true)) {
+    const float hairline = context.ui.theme.hairline();
+    const float x = left ? rect.max.x - hairline : rect.min.x;
+    const bool below_picture = rect.width() >= ImGui::GetIO().DisplaySize.x;
+    const Rect edge = below_picture ? Rect{rect.min, {rect.max.x, rect.min.y + hairline}}
+                                    : Rect{{x, rect.min.y}, {x + hairline, rect.max.y}};
+    ImGui::GetWindowDrawList()->AddRectFilled(edge.min, edge.max, context.colours().hairline);
+    left ? draw_lesson(context) : inspector_.draw(context);
+  }
+  end_pane();
+}
+
+void Screen::draw_large(const PanelContext& context, Rect rect, int tab) {
+  if (begin_pane(context.ui, "large", rect.min, rect.max, context.colours().surface, {0, 0}, false)) {
+    draw_tab(context, rect, tab);
+  }
+  end_pane();
+}
+
+}  // namespace netsplit

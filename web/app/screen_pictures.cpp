@@ -1,0 +1,69 @@
+// The stage of a figure or an incident, and the picture that the screen keeps afterwards.
+#include "icons.h"
+#include "imgui_internal.h"
+#include "web/app/screen.h"
+#include "web/base/words.h"
+#include "web/views/figure/figure_view.h"
+
+namespace netsplit {
+
+std::shared_ptr<const LessonPicture> Screen::stage_picture(const PanelContext& context) {
+  if (context.figure || context.incident || context.lesson.active()) {
+    kept_ = {context.picture(), context.scenario.name, true};
+    return kept_.picture;
+  }
+  if (kept_.scenario != context.scenario.name || options_.embed || choice_.parts) kept_ = {};
+  // A cause may lie at a node that the picture hides.
+  return kept_.shown && !chain_mark(context) ? kept_.picture : nullptr;
+}
+
+/// Returns where the stage may begin below it.
+float Screen::draw_picture_switch(const PanelContext& context, Rect rect) {
+  if (!kept_.picture || context.lesson.active() || chain_mark(context)) return rect.min.y;
+  const ButtonLook look{.icon = ICON_EYE,
+                        .label = kept_.shown ? tr("Show all nodes") : tr("Show the lesson's picture"),
+                        .kind = ButtonKind::quiet};
+  ImGui::SetCursorScreenPos({rect.min.x + 4, rect.min.y + 4});
+  kept_.shown ^= button(context.ui, "stage.picture", look);
+  return ImGui::GetItemRectMax().y;
+}
+
+void Screen::draw_activity(const PanelContext& context, Rect rect, const Frame& frame) {
+  if (tools_->draw_in_place_of_stage(context, rect)) return;
+  const StageContext stage{.timeline = context.timeline,
+                           .scenario = context.scenario,
+                           .selection = context.selection,
+                           .ui = context.ui,
+                           .index = context.index,
+                           .real_seconds = frame.now,
+                           .reduced_motion = options_.reduced_motion,
+                           .embed = rect.width() < kPhoneWidth,
+                           .bare = true,
+                           .hides_violations = true,
+                           .paused = !context.playback.playing(),
+                           .in_lesson = true,
+                           .picture = stage_picture(context),
+                           .pointed = context.pointed->shown,
+                           .in_figure = context.figure != nullptr,
+                           .read_only = true};
+  const auto draw_picture = [&](Rect room) {
+    std::vector<Command> none;
+    parts_ = choice_.parts && !stage.picture ? tools_->parts_for(context) : nullptr;
+    if (!parts_) return stage_.draw(stage, room.min, room.max, none);
+    ImGui::PushItemFlag(ImGuiItemFlags_Disabled, true);
+    parts_->draw(context, stage, room, none);
+    ImGui::PopItemFlag();
+  };
+  using Exit = FigureFrame::Exit;
+  const Exit exit = choice_.reading && panes().lesson.empty() ? Exit::to_lesson
+                    : options_.embed                          ? Exit::to_netsplit
+                                                              : Exit::none;
+  const auto position = [&](const std::string& node) { return node_position(context.world().find(node)); };
+  if (begin_pane(context.ui, "stage", rect.min, rect.max, context.colours().background, {0, 0}, false))
+    context.figure ? draw_figure(context.ui, *context.figure, {rect, exit, draw_picture, position}, context.requests)
+                   : draw_picture(rect);
+  end_pane();
+  if (context.figure) design_words_ = context.figure->numbers_in_words();
+}
+
+}  // namespace netsplit

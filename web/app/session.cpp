@@ -1,0 +1,97 @@
+#include "web/app/session.h"
+
+#include <algorithm>
+#include <cassert>
+#include <utility>
+
+#include "core/text/plain_text.h"
+#include "web/base/words.h"
+#include "web/model/gallery/paths.h"
+
+namespace netsplit {
+
+void Session::start(Scenario scenario, const LoadOptions& how) {
+  if (!run.is_open() || scenario.name != run.scenario().name) postponed.clear();
+  waiting.clear();
+  activities.forget();
+  // What was said, or waits to be said, is about another run.
+  notifier.tell_step({});
+  platform.set_status({});
+  open_run(std::move(scenario), how, RunChange::scenario);
+  sharer.note_step_in_address(false);
+  tutor.open();
+  lesson_changed_run = lesson_changed_run && run.scenario().text != tutor.own_text();
+}
+
+void Session::rerun(Scenario scenario, const LoadOptions& how) {
+  open_run(std::move(scenario), how, RunChange::rerun);
+  tutor.take_up();
+}
+
+void Session::rerun_lesson(Scenario scenario) {
+  const Time looked_at = run.aimed_at();
+  rerun(std::move(scenario));
+  lesson_changed_run = run.scenario().text != tutor.own_text();
+  run.go_to(looked_at);
+}
+
+void Session::open_run(Scenario scenario, const LoadOptions& how, RunChange change) {
+  if (!options.embed) lead_along(find_path(platform.kept(kPathPlace)), scenario);
+  for (Feature* feature : features) feature->prepare(scenario);
+  run.open(std::move(scenario), how);
+  faults.forget();
+  futures.forget();
+  const Scenario& opened = run.scenario();
+  screen.begin_run(opened);
+  sheets.close();
+  platform.set_title((opened.title.empty() ? opened.name : opened.title) + " \xe2\x80\x93 Netsplit");
+  frames.need();
+  publisher.begin_run();
+  tell_features(change);
+}
+
+void Session::tell_features(RunChange change) {
+  for (Feature* feature : features) feature->follow(change);
+}
+
+const std::string& Session::authored_text() const {
+  if (activities.scenario()) return activities.scenario()->text;
+  return lesson_changed_run ? tutor.own_text() : run.scenario().text;
+}
+
+void Session::handle(const Request& request) {
+  if (std::any_of(features.rbegin(), features.rend(), [&](Feature* feature) { return feature->handle(request); }))
+    return;
+  leave_to_workbench(request);
+}
+
+void Session::wait(const Request& request) {
+  assert(!is_workbench);
+  waiting = {request};
+  ++waits_begun;
+}
+
+void Session::leave_to_workbench(const Request& request) {
+  wait(request);
+  platform.need_workbench();
+}
+
+void Session::fail(const InputError& error) { is_workbench || !asked ? tell_of(error) : leave_to_workbench(*asked); }
+
+void Session::refuse(std::string_view what, std::string_view why) { tell_of({one_line(what, 120), std::string(why)}); }
+
+void Session::tell_of(const InputError& error) {
+  sheets.close();  // It would lie over what is said now.
+  const bool stays = run.is_open();
+  if (!stays) opener.open_first();
+  notifier.tell({Tone::bad, tr("This could not be opened"), error.path,
+                 error.message + (stays ? tr("\nThe run on the screen stays as it was.") : "")});
+}
+
+bool Session::fails_in(const char* part, const std::function<void()>& work) {
+  if (faults.contain(tr(part), work) || !faults.is_new(tr(part))) return false;
+  notifier.tell({.tone = Tone::bad, .title = faults.sentence(tr(part))});
+  return true;
+}
+
+}  // namespace netsplit

@@ -1,0 +1,280 @@
+#include "web/workbench/notebook.h"
+
+#include <fmt/format.h>
+
+#include <utility>
+
+#include "core/homework/goal_replay.h"
+#include "core/scenario/challenge.h"
+#include "core/scenario/editions.h"
+#include "core/scenario/listing.h"
+#include "core/scenario/outline.h"
+#include "core/script/program.h"
+#include "core/script/typescript.h"
+#include "core/text/json_edit.h"
+#include "core/text/json_tree.h"
+#include "web/app/opener.h"
+#include "web/base/built_in.h"
+#include "web/base/words.h"
+
+namespace netsplit {
+namespace {
+
+HomeworkList::Row row_of_work(const homework::Work& work, std::string_view text) {
+  HomeworkList::Row row{.scenario = work.scenario, .title = work.scenario};
+  const auto loaded =
+      find_embedded(work.scenario) ? load_outline(text, work.scenario) : load_scenario(text, work.scenario);
+  const auto* scenario = std::get_if<Scenario>(&loaded);
+  if (scenario && scenario->challenge)
+    return {.scenario = work.scenario,
+            .title = scenario->title,
+            .known = true,
+            .done = work.designs.size(),
+            .tasks = scenario->challenge->levels.size()};
+  if (scenario && scenario->is_exercise())
+    return {
+        .scenario = work.scenario, .title = scenario->title, .known = true, .done = work.passes ? 1U : 0U, .tasks = 1};
+  if (!scenario || !scenario->lesson) return row;
+  row.title = scenario->title;
+  row.known = true;
+  row.second_part = !first_part_of(work.scenario).empty();
+  row.changed = !work.empty() && work.tasks != homework::tasks_fingerprint(scenario->text);
+  row.done = row.changed ? 0 : work.answers.size() + work.goals.size();
+  for (const LessonStep& step : scenario->lesson->steps) row.tasks += (step.question ? 1u : 0u) + (step.goal ? 1u : 0u);
+  return row;
+}
+
+/// The text in the homework's edition. A student who began in another one finishes that, so that no work is lost.
+std::string_view text_for_work(const homework::Work& work, std::uint32_t edition) {
+  const std::string_view assigned = text_in_edition(work.scenario, edition);
+  if (work.empty() || work.tasks == homework::tasks_fingerprint(assigned)) return assigned;
+  for (const std::string_view text : texts_of_all_editions(work.scenario))
+    if (work.tasks == homework::tasks_fingerprint(text)) return text;
+  return assigned;
+}
+
+/// The first step whose question or goal is still to be done; the number of steps if there is none.
+int first_open_task(const Lesson& lesson, const homework::Work& work) {
+  std::size_t step = 0;
+  for (; step < lesson.steps.size(); ++step)
+    if ((lesson.steps[step].question && !work.answer_at(step)) || (lesson.steps[step].goal && !work.goal_at(step)))
+      break;
+  return static_cast<int>(step);
+}
+
+}  // namespace
+
+Notebook::Notebook(Platform& platform, Notifier& notifier, LessonStorage& storage, const AppOptions& options)
+    : platform_(platform), notifier_(notifier), storage_(storage) {
+  if (!options.embed) key_ = platform.kept(kCurrentHomework);
+  read_stored();
+}
+
+void Notebook::read_stored() {
+  std::string text = key_.empty() ? std::string() : platform_.kept(key_);
+  if (text == stored_) return;
+  stored_ = std::move(text);
+  auto read = homework::read_result(stored_);
+  auto* found = std::get_if<homework::Result>(&read);
+  if (found && (!result_ || found->assignment() == result_->assignment())) result_ = std::move(*found);
+}
+
+void Notebook::store() {
+  const std::string text = homework::result_text(*result_);
+  platform_.keep(key_, text);
+  stored_ = platform_.kept(key_);
+  storage_works_ = stored_ == text;
+}
+
+void Notebook::keep_own_lessons(const homework::Assignment& assignment) {
+  for (const auto& [name, text] : assignment.own) {
+    // The first copy stays, so that no later link can replace the one that grades.
+    if (!text_of(name).empty()) continue;
+    own_[name] = text;
+    platform_.keep(fmt::format("{}/{}", kCurrentHomework, name), text);
+  }
+}
+
+std::string Notebook::text_of(const std::string& scenario) const {
+  if (const EmbeddedScenario* embedded = find_embedded(scenario))
+    return std::string(has(scenario) ? text_for_work(result_->work[index_of(scenario)], result_->edition)
+                                     : embedded->text);
+  if (!scenario.starts_with(homework::kOwnLesson)) return {};
+  const auto own = own_.find(scenario);
+  return own != own_.end() ? own->second : platform_.kept(fmt::format("{}/{}", kCurrentHomework, scenario));
+}
+
+bool Notebook::take(const homework::Assignment& assignment) {
+  keep_own_lessons(assignment);
+  const bool is_new = !result_ || result_->assignment() != assignment;
+  if (is_new) {
+    result_ = homework::Result{assignment.title, {}, {}, assignment.edition};
+    std::string identity = assignment.title;
+    for (const std::string& scenario : assignment.scenarios) {
+      result_->work.push_back({scenario, {}, {}, {}});
+      identity += '\n' + scenario;
+    }
+    key_ = fmt::format("{}/{:016x}", kCurrentHomework, fnv1a(identity));
+    stored_.clear();
+    seen_.clear();
+  }
+  read_stored();
+  collect_code();
+  store();
+  platform_.keep(kCurrentHomework, key_);
+  return is_new;
+}
+
+void Notebook::put_away() {
+  platform_.keep(kCurrentHomework, {});
+  result_.reset();
+  key_.clear();
+  seen_.clear();
+}
+
+void Notebook::sign(std::string_view student) {
+  if (!result_) return;
+  read_stored();
+  collect_code();
+  result_->student = homework::tidy_name(student);
+  store();
+}
+
+HomeworkList Notebook::list() {
+  read_stored();
+  if (!result_) return {};
+  HomeworkList list{result_->title, result_->student, storage_works_, {}};
+  for (const homework::Work& work : result_->work) list.rows.push_back(row_of_work(work, text_of(work.scenario)));
+  return list;
+}
+
+/// One past the last if the homework does not have it.
+std::size_t Notebook::index_of(const std::string& scenario) const {
+  std::size_t index = 0;
+  while (index < result_->work.size() && result_->work[index].scenario != scenario) ++index;
+  return index;
+}
+
+bool Notebook::includes(const Scenario& scenario) const { return scenario.lesson && has(scenario.name); }
+
+/// The editor also stores code that was written before this homework, or in a tab without it (web/editor/code/program.mjs).
+void Notebook::collect_code() {
+  for (homework::Work& work : result_->work) {
+    const auto files = JsonTree::parse(platform_.kept("code/" + work.scenario));
+    std::optional<Json> main;
+    if (const auto* tree = std::get_if<JsonTree>(&files))
+      tree->root().for_each([&](Json file) { main = main ? main : file; });
+    const auto text = json_field(main, "text");
+    if (!text || !storage_works_) continue;
+    const auto name = json_field(main, "name");
+    const std::string code =
+        script::text_with_language({std::string(name ? name->text() : ""), std::string(text->text())});
+    if (std::exchange(work.code, code.substr(0, script::kLongestFile)) != code) work.passes = false;
+  }
+}
+
+void Notebook::note_code(const std::string& scenario, std::string_view code, bool passes) {
+  if (!has(scenario)) return;
+  read_stored();
+  homework::Work& work = result_->work[index_of(scenario)];
+  work.passes = passes || (work.passes && work.code == code);
+  work.code = code.substr(0, script::kLongestFile);
+  store();
+}
+
+void Notebook::note_design(const std::string& scenario, std::size_t level, std::string_view design) {
+  if (!has(scenario)) return;
+  read_stored();
+  result_->work[index_of(scenario)].designs[level] = with_json("{}", "/nodes", json_at(design, "/nodes"));
+  store();
+}
+
+void Notebook::lead_along(Scenario& scenario) const {
+  if (!includes(scenario)) return;
+  std::size_t next = index_of(scenario.name) + 1;
+  const auto is_open = [&](const homework::Work& work) {
+    const HomeworkList::Row row = row_of_work(work, text_of(work.scenario));
+    return row.known && (work.scenario == second_part_of(scenario.name) || row.tasks == 0 || row.done < row.tasks);
+  };
+  while (next < result_->work.size() && !is_open(result_->work[next])) ++next;
+  auto lesson = std::make_shared<Lesson>(*scenario.lesson);
+  lesson->next = next < result_->work.size() ? result_->work[next].scenario : homework_list_name();
+  scenario.lesson = std::move(lesson);
+}
+
+/// Null unless the scenario has the tasks of a lesson of the homework. Work on an earlier version of them is dropped.
+homework::Work* Notebook::work_on(const Scenario& scenario) {
+  if (!includes(scenario)) return nullptr;
+  const std::string tasks = homework::tasks_fingerprint(text_of(scenario.name));
+  if (homework::tasks_fingerprint(scenario.text) != tasks) return nullptr;
+  read_stored();
+  homework::Work& work = result_->work[index_of(scenario.name)];
+  if (work.tasks != tasks && !work.tasks.empty()) platform_.keep(key_ + '/' + place_of_lesson(scenario.name), {});
+  if (work.tasks != tasks) work = {scenario.name, tasks, {}, {}};
+  return &work;
+}
+
+void Notebook::open(const Scenario& scenario) {
+  seen_.clear();
+  const homework::Work* work = work_on(scenario);
+  storage_.use_prefix(work ? key_ + '/' : std::string());
+  if (!work) return;
+  store();
+  seen_.resize(scenario.lesson->steps.size());
+  // A goal without commands to hand in is open again.
+  const std::string place = key_ + '/' + place_of_lesson(scenario.name);
+  const LessonProgress stored = LessonProgress::from_text(platform_.kept(place), *scenario.lesson, scenario.name);
+  LessonProgress progress = stored;
+  for (std::size_t step = 0; step < seen_.size(); ++step)
+    seen_[step].reached = progress.steps[step].reached = stored.steps[step].reached && work->goal_at(step);
+  if (progress.step == std::ssize(seen_)) progress.step = first_open_task(*scenario.lesson, *work);
+  if (progress != stored) platform_.keep(place, progress.to_text(*scenario.lesson));
+}
+
+void Notebook::follow(const LessonGuide& guide, const OpenRun& run) {
+  if (seen_.size() != static_cast<std::size_t>(guide.steps())) return;
+  for (std::size_t step = 0; step < seen_.size(); ++step) {
+    const LessonGuide::Mark mark = guide.mark(static_cast<int>(step));
+    const Seen now{mark == LessonGuide::Mark::right || mark == LessonGuide::Mark::wrong,
+                   guide.progress().steps[step].reached};
+    const Seen before = std::exchange(seen_[step], now);
+    if (now.marked && !before.marked) note_answer(guide, run, step);
+    // A goal that another tab has reached was noted there, with its own run.
+    if (now.reached && !before.reached && guide.just_reached()) note_goal(run, step);
+  }
+}
+
+void Notebook::note_answer(const LessonGuide& guide, const OpenRun& run, std::size_t step) {
+  homework::Work* work = work_on(run.scenario());
+  if (!work || work->answer_at(step)) return;
+  const LessonProgress::Step& given = guide.progress().steps[step];
+  const bool right = guide.mark(static_cast<int>(step)) == LessonGuide::Mark::right;
+  work->answers.push_back({step, given.choice, given.choice < 0 ? given.typed : std::string(), right});
+  store();
+}
+
+void Notebook::note_goal(const OpenRun& run, std::size_t step) {
+  const Scenario& scenario = run.scenario();
+  homework::Work* work = work_on(scenario);
+  if (!work || work->goal_at(step)) return;
+  const auto loaded = load_scenario(text_of(scenario.name), scenario.name);
+  const auto& own = std::get<Scenario>(loaded);
+  Link link = homework::link_to_moment(run.timeline());
+  if (const EmbeddedScenario* embedded = find_embedded(scenario.name); embedded && scenario.text == embedded->text)
+    link.scenario_name = scenario.name;
+  else
+    link.scenario_text = scenario.text;
+  const auto offered = homework::offered_run(own, step, scenario);
+  const bool counts = offered && (offered->by_action || !link.commands.empty() || own.lesson->steps[step].goal->alone);
+  const std::string text = counts ? encode_link(link, scenario) : "";
+  if (text.empty())
+    return notifier_.tell(
+        {.tone = Tone::waiting,
+         .title = tr("This does not count for your homework"),
+         .text = tr("A goal counts only in the lesson's own run, with its seed and settings. Open the "
+                    "lesson again from Homework in the menu, and reach the goal there.")});
+  work->goals.push_back({step, text, run.world().steps(), homework::text_hash_of(own)});
+  store();
+}
+
+}  // namespace netsplit

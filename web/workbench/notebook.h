@@ -1,0 +1,72 @@
+#pragma once
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/homework/homework.h"
+#include "web/app/lesson_storage.h"
+#include "web/base/platform.h"
+#include "web/model/lesson/lesson_guide.h"
+#include "web/model/run/open_run.h"
+#include "web/views/homework/homework_sheet.h"
+
+namespace netsplit {
+
+/// A student's homework. It notes the first answer to each question, and how each goal was reached, and stores that for
+/// the next visit. An embed has no homework.
+class Notebook {
+ public:
+  Notebook(Platform& platform, Notifier& notifier, LessonStorage& storage, const AppOptions& options);
+
+  /// Makes this the current homework, with whatever was done for it before. False if it already was.
+  bool take(const homework::Assignment& assignment);
+  /// Stores the teacher's own lessons of a link that was made or opened here.
+  void keep_own_lessons(const homework::Assignment& assignment);
+  /// Of a built-in lesson or one of those; empty if there is none.
+  std::string text_of(const std::string& scenario) const;
+  /// Lessons are ordinary ones again. The work stays stored, and the link brings it back.
+  void put_away();
+  /// Null without a current homework.
+  const homework::Result* result() const { return result_ ? &*result_ : nullptr; }
+  /// Keeps a design that has won a level, if the homework has that challenge.
+  void note_design(const std::string& scenario, std::size_t level, std::string_view design);
+  bool includes(const Scenario& scenario) const;
+  bool has(const std::string& scenario) const { return result_ && index_of(scenario) < result_->work.size(); }
+  /// Notes the solution of an exercise, if the homework has it. Code that has passed the test keeps that mark until it changes.
+  void note_code(const std::string& scenario, std::string_view code, bool passes);
+  void sign(std::string_view student);
+  HomeworkList list();
+
+  /// Sets the lesson's `next` to its second part, or else to the homework's next unfinished lesson, or else to the list.
+  void lead_along(Scenario& scenario) const;
+  /// Called when another run opens, before the tutor reads its progress.
+  void open(const Scenario& scenario);
+  /// Called in each frame, right after the guide has looked at the run.
+  void follow(const LessonGuide& guide, const OpenRun& run);
+
+ private:
+  std::size_t index_of(const std::string& scenario) const;
+  void read_stored();
+  void store();
+  void collect_code();
+  homework::Work* work_on(const Scenario& scenario);
+  void note_answer(const LessonGuide& guide, const OpenRun& run, std::size_t step);
+  void note_goal(const OpenRun& run, std::size_t step);
+
+  Platform& platform_;
+  Notifier& notifier_;
+  LessonStorage& storage_;
+  std::optional<homework::Result> result_;
+  homework::OwnLessons own_;  ///< for a browser that stores nothing
+  std::string key_;           ///< under which the result is stored
+  std::string stored_;        ///< what was last seen there; another tab may change it
+  bool storage_works_ = true;
+  /// The steps of the open lesson, as they were in the last frame. Empty if it is no homework.
+  struct Seen {
+    bool marked = false;
+    bool reached = false;
+  };
+  std::vector<Seen> seen_;
+};
+
+}  // namespace netsplit
