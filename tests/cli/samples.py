@@ -59,6 +59,7 @@ EXPRESSIONS = [
     'label_replace(mysql_up, "dsn", "app:walnutReplacement@tcp(db:3306)/", "", "") == 0',
     'label_replace(mysql_up, "token", "walnutDestination", "api_key", "walnutSource|") == 0',
     'absent(mysql_up{dsn=~"(a|app:walnut(Pattern)@db)", "api.key"=`walnutQuotedName`})',
+    'absent(up{command="desk --password walnutFlag", body=`{"password":"walnutJson"}`, header="Bearer walnutHeader"})',
 ]
 RULE_LABELS = {"ROUTING_KEY": "walnutLabel", "db": "app:walnutLabelDsn@db", "authorization": "Bearer walnutBearer",
                "auth": "walnutAuth", "db_pass": "walnutPass", "credentials": "walnutCredentials",
@@ -181,9 +182,11 @@ inhibit_rules: [{source_matchers: [token=walnutSource], target_match: {password:
         "title": "hazel_", "schemaVersion": 39, "links": [{"url": "https://example.org/walnutLink"}],
         "__inputs": [{"name": "VAR_TOKEN", "type": "constant", "value": "walnutInput"}],
         "templating": {"list": [{"name": "api_token", "type": "constant", "query": "walnutConstant"},
+                                {"name": "tenant", "type": "constant", "query": "walnutByPosition"},
                                 {"name": "db", "query": 'label_values(up{token="walnutVariable"}, job)'}]},
         "panels": [{"type": "timeseries", "title": "hazel_", "description": "walnutDescription", "targets": [
-            {"expr": expression} for expression in [*EXPRESSIONS, 'up{token="$api_token", a="${VAR_TOKEN}", job="$db"}']]}]},
+            {"expr": expression} for expression in [*EXPRESSIONS, 'up{token="$api_token", a="${VAR_TOKEN}", job="$db"}',
+                                                    'up{password="$tenant"}']]}]},
         indent=1),
     "traces.json": json.dumps([SPAN, CALL, MESSAGE, STATEMENT], indent=1),
     "policy.json": json.dumps({"Version": "2012-10-17", "Statement": [{
