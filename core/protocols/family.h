@@ -67,14 +67,12 @@ struct MetricsStore;
 struct NodeProblem;
 struct ProductTable;
 struct ProgramRunner;
+struct SqlEngineReader;
 namespace metrics {
 struct Exporter;
 }
 namespace service {
 struct DriverKind;
-}
-namespace sql {
-struct Engine;
 }
 
 struct Family {
@@ -116,8 +114,8 @@ struct Family {
   Transport transport = Transport::messages;
   /// If its roles run users' own programs (own_program.h).
   const ProgramRunner* program_runner = nullptr;
-  /// If its roles embed the shared SQL engine: that of this role, or null (parts/sql/engine_of.h).
-  const sql::Engine* (*sql_engine)(const Role& role) = nullptr;
+  /// If its roles embed the shared SQL engine: how it is found (parts/sql/engine_of.h).
+  const SqlEngineReader* sql_engine = nullptr;
 };
 /// Those that this program was linked with, in the order of families.def.
 std::span<const Family* const> families();

@@ -11,6 +11,8 @@
 
 namespace netsplit::search {
 
+class Trial;
+
 /// The verdict on a user's program under one seed.
 struct SeedResult {
   std::uint64_t seed = 0;

@@ -8,6 +8,7 @@
 #include "core/contracts/contender.h"
 #include "core/protocols/family.h"
 #include "core/protocols/parts/process_hooks.h"
+#include "core/protocols/parts/sql/engine_of.h"
 #include "core/protocols/parts/sql/engine_resources.h"
 #include "core/protocols/sql/claims.h"
 #include "core/protocols/sql/drawing.h"
@@ -170,6 +171,7 @@ const Engine* engine_of_server(const Role& role) {
   const auto* server = role.as<Server>();
   return server ? &server->engine : nullptr;
 }
+constexpr SqlEngineReader kEngineReader{&engine_of_server};
 
 }  // namespace
 
@@ -190,7 +192,7 @@ const Family& family() {
       .exporters = kExporters,
       .products = &kProductTable,
       .transport = Transport::tcp,
-      .sql_engine = &engine_of_server};
+      .sql_engine = &kEngineReader};
   return kFamily;
 }
 

@@ -6,7 +6,7 @@ namespace netsplit::sql {
 
 const Engine* engine_of(const Role& role) {
   for (const Family* family : families())
-    if (const Engine* engine = family->sql_engine ? family->sql_engine(role) : nullptr) return engine;
+    if (const Engine* engine = family->sql_engine ? family->sql_engine->of(role) : nullptr) return engine;
   return nullptr;
 }
 
