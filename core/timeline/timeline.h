@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 #include <vector>
+#include <utility>
 
 #include "core/sim/run.h"
 #include "core/timeline/field_history.h"
@@ -79,6 +80,8 @@ class Timeline {
     std::uint64_t hash = 0;  ///< of the run at `reached`
   };
   const std::vector<Branch>& branches() const { return branches_; }
+  /// REQUIRES: they are those of another timeline with the same run.
+  void set_branches(std::vector<Branch> branches) { branches_ = std::move(branches); }
   /// Brings a branch back and keeps what was there as a branch in its place. Stands where the two part, or where it
   /// stood if that is earlier; seek(branch.reached) goes on from there.
   void switch_to(std::size_t branch);

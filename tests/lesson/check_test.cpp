@@ -130,7 +130,7 @@ TEST_CASE("the check takes the actions of a live goal late, and after each wrong
   CHECK(found_with("1/goal/live", "true").starts_with(R"(found "at", "to" or "set" in an action of a live goal)"));
 }
 
-TEST_CASE("each outage has a cause to name, a live goal, a downtime, and an end with its source") {
+TEST_CASE("each outage has a cause to name, a live goal, a downtime, and an end with its source", "[full]") {
   std::size_t outages = 0;
   for (const EmbeddedScenario& embedded : embedded_scenarios()) {
     if (!embedded.name.starts_with("on_call/")) continue;
@@ -177,7 +177,7 @@ TEST_CASE("the lessons of the course pass the check") {
   }
 }
 
-TEST_CASE("the lessons of the course have pictures, a prediction and a goal") {
+TEST_CASE("the lessons of the course have pictures, a prediction and a goal", "[full]") {
   std::size_t lessons = 0;
   for (const EmbeddedScenario& embedded : course_scenarios()) {
     INFO(embedded.name);

@@ -64,7 +64,7 @@ TEST_CASE("the check of an incident finds one that cannot be lost or won, and a 
   CHECK(first_finding(with_json(kBadRelease, "/incident/logs/0/count", R"("faild")")) == "name-not-on-stage");
 }
 
-TEST_CASE("each real outage is ended by its best way, also after looking everywhere") {
+TEST_CASE("each real outage is ended by its best way, also after looking everywhere", "[full]") {
   int outages = 0;
   for (const EmbeddedScenario& embedded : embedded_scenarios()) {
     if (!embedded.name.starts_with("on_call/")) continue;

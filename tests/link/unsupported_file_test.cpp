@@ -30,7 +30,7 @@ TEST_CASE("a well-known file that is not read is named, with what to do") {
   }
 }
 
-TEST_CASE("a file that is read is not taken for one that only resembles it") {
+TEST_CASE("a file that is read is not taken for one that only resembles it", "[full]") {
   CHECK_FALSE(unsupported_file("values.yaml", "version: 1\nnodes: []\n"));
   CHECK_FALSE(unsupported_file("values.yaml", "apiVersion: v1\nkind: Pod\n"));
   CHECK_FALSE(unsupported_file("a.yaml", "apiVersion: v1\nkind: ConfigMap\ndata: {a: '{{ .Values.a }}'}\n"));

@@ -48,7 +48,7 @@ TEST_CASE("the upgrade notes list every correction, and no other", "[corrections
   CHECK(corrections().back().since == kRulesVersion);
 }
 
-TEST_CASE("corrections name only roles that exist", "[corrections]") {
+TEST_CASE("corrections name only roles that exist", "[corrections][full]") {
   const auto roles = catalog();
   for (const Correction& correction : corrections()) {
     std::istringstream names{std::string(correction.roles)};
@@ -68,7 +68,7 @@ TEST_CASE("a correction applies to older rules, and only to runs with its roles"
   CHECK(since(kRulesVersion, with_client).empty());
 }
 
-TEST_CASE("a run with a role that the first release lacked is not from that release", "[corrections]") {
+TEST_CASE("a run with a role that the first release lacked is not from that release", "[corrections][full]") {
   CHECK(
       since(std::nullopt, R"({"name": "s1..s3", "role": "paxos.server"}, {"name": "c", "role": "kv.client"})").empty());
 }

@@ -15,7 +15,7 @@ std::string built_in_text(std::string_view name) { return std::get<Scenario>(loa
 
 }  // namespace
 
-TEST_CASE("every importer has its own name and a scenario that accepts its files", "[importer]") {
+TEST_CASE("every importer has its own name and a scenario that accepts its files", "[importer][full]") {
   REQUIRE_FALSE(importers().empty());
   const std::string other = built_in_text("raft/steady_state");
   for (const Importer* importer : importers()) {
@@ -31,13 +31,13 @@ TEST_CASE("every importer has its own name and a scenario that accepts its files
   }
 }
 
-TEST_CASE("a file that two importers recognise goes to the surer one", "[importer]") {
+TEST_CASE("a file that two importers recognise goes to the surer one", "[importer][full]") {
   const std::string config_map = "apiVersion: v1\nkind: ConfigMap\ndata:\n  a: |\n    acks=all\n";
   CHECK(find_importer("properties")->recognise(config_map) == Importer::Match::likely);
   CHECK(importer_for(config_map) == find_importer("manifests"));
 }
 
-TEST_CASE("several files are imported in order, and an error names its file", "[importer]") {
+TEST_CASE("several files are imported in order, and an error names its file", "[importer][full]") {
   const Importer& importer = *find_importer("properties");
   const std::string scenario = built_in_text(importer.scenario);
   REQUIRE_FALSE(json_at(scenario, "/expect/broken").empty());
@@ -56,7 +56,7 @@ TEST_CASE("several files are imported in order, and an error names its file", "[
   CHECK(failed.error.path == "line 2");
 }
 
-TEST_CASE("a file opens in its importer's scenario", "[importer]") {
+TEST_CASE("a file opens in its importer's scenario", "[importer][full]") {
   const auto source = std::get<Source>(open_text("acks=all\nclient.id=mine", "mine", {}));
   const IgnoredInput ignored = find_importer("properties")->ignored(source.scenario.text, source.scenario.spec.roles);
   CHECK(ignored.lines == std::vector<std::string>{"shop: not modelled: client.id"});
@@ -64,7 +64,7 @@ TEST_CASE("a file opens in its importer's scenario", "[importer]") {
   CHECK(ignored.warnings.empty());
 }
 
-TEST_CASE("a file whose kind is only guessed does not run unless it is understood", "[importer]") {
+TEST_CASE("a file whose kind is only guessed does not run unless it is understood", "[importer][full]") {
   for (const char* text : {"KAFKA_MIN_INSYNC_REPLICAS=1\n", "client.id=mine"})
     CHECK(std::get<InputError>(open_text(text, "mine", {})).message.ends_with("with --properties FILE"));
   CHECK(std::get<InputError>(open_text("mine:\n  client:\n    acks: 0\n", "mine", {}))

@@ -12,7 +12,7 @@ namespace {
 
 constexpr std::int64_t kMs = 1'000'000;
 
-TEST_CASE("while a cable is cut a store is silent on one side, or has two truths") {
+TEST_CASE("while a cable is cut a store is silent on one side, or has two truths", "[full]") {
   const service::Measured run("replication/one_cut_five_stores");
   const auto answered = [&](const char* client) { return run[client] > 20; };
   CHECK((answered("raft-west") && run["raft-east"] == 0 && run.word("raft") == "holds"));
@@ -23,7 +23,7 @@ TEST_CASE("while a cable is cut a store is silent on one side, or has two truths
   CHECK(run.word("log") == "broken");
 }
 
-TEST_CASE("on a quiet day one truth costs somebody a way over the cable, and two cost nobody") {
+TEST_CASE("on a quiet day one truth costs somebody a way over the cable, and two cost nobody", "[full]") {
   const service::Measured run("replication/a_quiet_day");
   for (const char* fast : {"ring, write, east", "ring, read, east", "lead, write, east", "lead, read, east",
                            "log, read, east", "chain, read, east", "raft, write, west"}) {
@@ -76,7 +76,7 @@ std::string faults_of(char name) {
                 name);
 }
 
-TEST_CASE("any two stores stand side by side in one run, and each does what it does alone") {
+TEST_CASE("any two stores stand side by side in one run, and each does what it does alone", "[full]") {
   const auto run = [](const std::string& nodes, const std::string& faults) {
     return clocks::lab(nodes, R"("default": {"latency": {"uniform": ["1ms", "5ms"]}})", 6s, faults);
   };

@@ -186,7 +186,7 @@ constexpr std::uint64_t kRuns = 12;
 
 }  // namespace
 
-TEST_CASE("whoever crashes with its disk at work has told nobody what it loses", "[property]") {
+TEST_CASE("whoever crashes with its disk at work has told nobody what it loses", "[property][full]") {
   for (const Family& family : families())
     for (std::uint64_t seed = 1; seed <= thorough(kRuns, std::uint64_t{2}); ++seed) {
       INFO(family.name << ", seed " << seed);

@@ -190,7 +190,7 @@ Conflicts scaled(std::string_view most, std::string_view owned, std::string_view
 
 }  // namespace
 
-TEST_CASE("a quota of nodes below what a scaler may use contradicts its settings") {
+TEST_CASE("a quota of nodes below what a scaler may use contradicts its settings", "[full]") {
   const std::string_view all = R"("*")";
   CHECK(scaled("4", all, R"(, "quota": {"nodes": 6})").empty());
   CHECK(scaled("4", all, R"(, "quota": {"nodes": 5})") ==
@@ -201,7 +201,7 @@ TEST_CASE("a quota of nodes below what a scaler may use contradicts its settings
         Conflicts{"shop has 2 nodes from the start, but its quota allows 1, so none can be created."});
 }
 
-TEST_CASE("a scaler is held to change windows, and may not touch what is not its owner's") {
+TEST_CASE("a scaler is held to change windows, and may not touch what is not its owner's", "[full]") {
   CHECK(scaled("4", R"("*")", R"(, "change_windows": [{"to": "1h"}])") ==
         Conflicts{"shop changes its nodes only in its change windows, but its node scaler is set up to add machines "
                   "when the load "

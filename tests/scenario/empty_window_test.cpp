@@ -3,8 +3,8 @@
 
 #include <catch2/catch_test_macros.hpp>
 
-#include "core/search/assessment.h"
 #include "core/search/trial.h"
+#include "core/timeline/assessment.h"
 
 namespace netsplit::empty_window_test {
 namespace {

@@ -170,7 +170,8 @@ TEST_CASE("seed and mutation can be replaced from outside") {
   CHECK(refusal(with(""), {.mutation = "vote_twise"}).find("/mutation: found \"vote_twise\"") == 0);
 }
 
-TEST_CASE("each mistake is told in one line with its place, what was found, what was expected and the nearest name") {
+TEST_CASE("each mistake is told in one line with its place, what was found, what was expected and the nearest name",
+          "[full]") {
   const Wrong cases[] = {
       {"{}", "/: found no field \"version\", expected it"},
       {"[]", "/: found an array of 0, expected an object"},

@@ -79,7 +79,7 @@ std::string refusal_of(const std::string& nodes) {
 
 }  // namespace
 
-TEST_CASE("a built-in scenario without one of its roles is refused with one line, or runs", "[missing roles]") {
+TEST_CASE("a built-in scenario without one of its roles is refused with one line, or runs", "[missing roles][full]") {
   int ran = 0;
   for (const EmbeddedScenario& embedded : scenarios_to_try()) {
     const Scenario whole = std::get<Scenario>(load_scenario(embedded.text, embedded.name));
@@ -111,7 +111,7 @@ TEST_CASE("each role alone is refused with one line, or runs", "[missing roles]"
   }
 }
 
-TEST_CASE("a cluster without etcd or an API server is told which role to add", "[missing roles]") {
+TEST_CASE("a cluster without etcd or an API server is told which role to add", "[missing roles][full]") {
   const std::string no_etcd = refusal_of(R"({"name": "api", "role": "kubernetes.api_server"})");
   CHECK(no_etcd.starts_with("/nodes/0"));
   CHECK(no_etcd.find("found no kubernetes.etcd") != std::string::npos);

@@ -6,7 +6,7 @@
 namespace netsplit::mistakes_test {
 
 /// What people write who have never seen a scenario, and what the answer has to say.
-TEST_CASE("twenty mistakes that people make are explained by their likely cause") {
+TEST_CASE("twenty mistakes that people make are explained by their likely cause", "[full]") {
   struct Mistake {
     const char* written;
     const char* right;  ///< in place of this in a scenario that runs

@@ -125,7 +125,7 @@ Effects effects_on(std::string_view role) {
 
 }  // namespace
 
-TEST_CASE("every fault that is offered for a role changes what its node does", "[node_faults]") {
+TEST_CASE("every fault that is offered for a role changes what its node does", "[node_faults][full]") {
   for (const RoleEntry& entry : sample_of(catalog(), 30)) {
     INFO(entry.name);
     const Effects effects = effects_on(entry.name);

@@ -171,7 +171,7 @@ TEST_CASE("a link keeps the post, and opens the very same run") {
   CHECK(Played(scenario, again.commands).run.world().hash() == played.run.world().hash());
 }
 
-TEST_CASE("each family tells its posts") {
+TEST_CASE("each family tells its posts", "[full]") {
   const auto names = [](std::string_view role) {
     std::string all;
     for (const ToldPost& post : posts_of_role(role)) all += fmt::format("{}{}", all.empty() ? "" : ", ", post.name);

@@ -55,7 +55,8 @@ ReferenceRow field(std::string name, std::string meaning, std::vector<ReferenceR
 
 }  // namespace
 
-TEST_CASE("the manual has the program's own words for the fields of scenarios and for each family", "[reference]") {
+TEST_CASE("the manual has the program's own words for the fields of scenarios and for each family",
+          "[reference][full]") {
   const std::string root = NETSPLIT_SOURCE_DIR "/";
   check_page(root + "web/manual/reference/systems.md", families_table());
   check_page(root + "scenarios/fields.md", fields_reference());

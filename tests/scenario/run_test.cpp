@@ -45,7 +45,7 @@ TEST_CASE("a run comes to the same hash however it is cut into pieces") {
   CHECK(whole.world().now() == scenario.until);
 }
 
-TEST_CASE("what no node promises at its settings is not said to hold, unless the scenario asks for it") {
+TEST_CASE("what no node promises at its settings is not said to hold, unless the scenario asks for it", "[full]") {
   struct Case {
     std::string role, promising, otherwise, claim;
   };

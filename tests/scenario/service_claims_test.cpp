@@ -59,7 +59,7 @@ constexpr std::string_view kStore = kKinds[0].nodes;
 
 }  // namespace
 
-TEST_CASE("an outage of 25 s is one for every kind of client") {
+TEST_CASE("an outage of 25 s is one for every kind of client", "[full]") {
   for (const Kind& kind : kKinds) {
     INFO(kind.role);
     constexpr std::string_view kClaim = R"({"name": "Served", "gap": {"client": "c"}, "at_most": "12s"})";

@@ -35,7 +35,7 @@ std::uint64_t hash_of(const Scenario& scenario) {
 
 }  // namespace
 
-TEST_CASE("a comparison runs as what it is written out as, and keeps its own text", "[lab]") {
+TEST_CASE("a comparison runs as what it is written out as, and keeps its own text", "[lab][full]") {
   const std::string text = comparing(kTwo, R"(, "servers": 3, "fault": "crash_leader")");
   const Scenario scenario = loaded(text);
   CHECK(scenario.text == text);
@@ -45,7 +45,7 @@ TEST_CASE("a comparison runs as what it is written out as, and keeps its own tex
   CHECK(hash_of(loaded(written_out(text))) == hash_of(scenario));
 }
 
-TEST_CASE("nodes and faults that are written stand beside a comparison", "[lab]") {
+TEST_CASE("nodes and faults that are written stand beside a comparison", "[lab][full]") {
   const Scenario scenario = loaded(comparing(kTwo, {}, R"(
       "nodes": [{"name": "guest", "role": "kv.client", "config": {"servers": "raft1..raft5"}}],
       "faults": [{"at": "3s", "do": "crash", "node": "abd2"}], )"));
@@ -61,7 +61,7 @@ TEST_CASE("a protocol can be compared with itself at other settings", "[lab]") {
   CHECK(side_by_side_in(text)->sides[1].title == "Raft (lease)");
 }
 
-TEST_CASE("a mistake in a comparison is told at its place there", "[lab]") {
+TEST_CASE("a mistake in a comparison is told at its place there", "[lab][full]") {
   const auto second = [](std::string_view entry) {
     return refusal(comparing(fmt::format(R"({{"role": "chain.server"}}, {})", entry)));
   };

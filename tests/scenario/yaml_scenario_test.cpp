@@ -37,7 +37,7 @@ TEST_CASE("only true and false are booleans in a YAML scenario", "[yaml_scenario
   CHECK(json_at(std::get<std::string>(json), "/nodes") == R"(["x", "y", "off", "No", true, false])");
 }
 
-TEST_CASE("a YAML scenario that holds a file to import is still a scenario", "[yaml_scenario]") {
+TEST_CASE("a YAML scenario that holds a file to import is still a scenario", "[yaml_scenario][full]") {
   const std::string text =
       "version: 1\nnodes:\n- {name: k1, role: kafka.controller}\n- name: b1\n  role: kafka.broker\n  config:\n"
       "    properties: |\n      min.insync.replicas=1\n";

@@ -119,7 +119,7 @@ Command random_fault(const World& world, Rng& rng) {
   return faults[rng.below(faults.size())];
 }
 
-TEST_CASE("under any faults TCP accounts for each message, and a snapshot goes on like its original", "[tcp]") {
+TEST_CASE("under any faults TCP accounts for each message, and a snapshot goes on like its original", "[tcp][full]") {
   constexpr std::string_view kText =
       R"({"version": 2, "network": {"default": {"latency": {"uniform": ["1ms", "9ms"]}, "loss": 0.1}},
     "nodes": [{"name": "users", "role": "service.client", "config": {"servers": "api", "rate": 50}},

@@ -36,7 +36,7 @@ std::vector<Score> scores_of(const std::string& text) {
 }
 
 TEST_CASE("compared databases have their clients' latency from each place, and a written link has the last word",
-          "[lab]") {
+          "[lab][full]") {
   const auto scores = scores_of(comparing(
       R"({"role": "postgres.server", "config": {"wake_up": "0s"}}, {"role": "mysql.server"})",
       R"("places": [{"region": "us", "zone": "a"}, {"region": "us", "zone": "b"}, {"region": "eu", "zone": "a"}],
@@ -54,7 +54,7 @@ TEST_CASE("compared databases have their clients' latency from each place, and a
         std::string::npos);
 }
 
-TEST_CASE("a database's row tells of a level that holds while the workload's rule breaks", "[lab]") {
+TEST_CASE("a database's row tells of a level that holds while the workload's rule breaks", "[lab][full]") {
   const auto scores = scores_of(comparing(
       R"({"role": "postgres.server", "config": {"default_transaction_isolation": "repeatable_read"}},
          {"role": "postgres.server", "name": "strict", "config": {"default_transaction_isolation": "serializable"}})",
@@ -65,7 +65,7 @@ TEST_CASE("a database's row tells of a level that holds while the workload's rul
   CHECK(scores[1].database->aborts > 0);
 }
 
-TEST_CASE("a zone that goes down stops a database whose only primary is there", "[lab]") {
+TEST_CASE("a zone that goes down stops a database whose only primary is there", "[lab][full]") {
   const auto gap = [](std::string_view zone) {
     const std::string more =
         fmt::format(R"({}, "fault": "zone_down", "down": "{}", "at": "3s", "for": "2s")", kZones, zone);
@@ -91,7 +91,7 @@ TEST_CASE("every database that can be compared commits, and keeps its promise un
     }
 }
 
-TEST_CASE("stores can be spread over places, too", "[lab]") {
+TEST_CASE("stores can be spread over places, too", "[lab][full]") {
   const std::string text = comparing(R"({"role": "raft.server"}, {"role": "chain.server"})",
                                      fmt::format(R"({}, "fault": "crash_leader", "at": "3s")", kZones));
   const Scenario scenario = loaded(text);
@@ -100,7 +100,7 @@ TEST_CASE("stores can be spread over places, too", "[lab]") {
   CHECK((raft.counted.value().messages == 4 && raft.without_service > 100ms && !raft.database));
 }
 
-TEST_CASE("a mistake in a comparison of databases is told at its place there", "[lab]") {
+TEST_CASE("a mistake in a comparison of databases is told at its place there", "[lab][full]") {
   const std::pair<std::string, const char*> wrong[] = {
       {comparing(R"({"role": "raft.server"}, {"role": "mysql.server"})", kZones),
        R"(/compare/protocols/1: found "mysql.server" beside "raft.server", expected only databases or none)"},

@@ -272,7 +272,8 @@ TEST_CASE("each goal is reached by its actions with time to spare, by no distrac
   CHECK(goals >= thorough<std::size_t>(120, 5));
 }
 
-TEST_CASE("each lesson on agreement, commit and Kafka has a prediction, a goal, and a verdict that names measures") {
+TEST_CASE("each lesson on agreement, commit and Kafka has a prediction, a goal, and a verdict that names measures",
+          "[full]") {
   const std::vector<Scenario> all = strict_lessons(lessons());
   CHECK(lessons_with_goals(all).size() >= 33);
   for (const Scenario& scenario : all) {
@@ -316,7 +317,7 @@ TEST_CASE("no goal on agreement, commit or Kafka is reached by waiting") {
     }
 }
 
-TEST_CASE("the lesson of the lab lets each of its protocols be taken out") {
+TEST_CASE("the lesson of the lab lets each of its protocols be taken out", "[full]") {
   const Scenario lab = std::get<Scenario>(load_builtin("agreement/side_by_side"));
   for (const char* protocols : {R"([{"role": "raft.server"}, {"role": "chain.server"}])",
                                 R"([{"role": "two_phase.participant"}, {"role": "three_phase.participant"}])"})

@@ -255,7 +255,7 @@ TEST_CASE("a claim holds until it is broken") {
   CHECK(measured(scenario, m) == word("holds"));
 }
 
-TEST_CASE("what clients saw is judged key by key, where two stores stand side by side") {
+TEST_CASE("what clients saw is judged key by key, where two stores stand side by side", "[full]") {
   const Scenario scenario = std::get<Scenario>(load_builtin("replication/one_cut_five_stores"));
   Measure m;
   m.kind = Measure::Kind::claim;

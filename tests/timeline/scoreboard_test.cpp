@@ -40,7 +40,7 @@ Score score_of(const Contender& contender, std::int64_t servers, std::string_vie
 
 }  // namespace
 
-TEST_CASE("what is counted for a decision is what its formula says, for several numbers of servers", "[lab]") {
+TEST_CASE("what is counted for a decision is what its formula says, for several numbers of servers", "[lab][full]") {
   for (const Contender& contender : contenders()) {
     if (!contender.cost) continue;
     for (const std::int64_t n : {4, 3, 5, 7, 9}) {
@@ -58,7 +58,7 @@ TEST_CASE("what is counted for a decision is what its formula says, for several 
   }
 }
 
-TEST_CASE("every protocol that can be compared decides under every fault", "[lab]") {
+TEST_CASE("every protocol that can be compared decides under every fault", "[lab][full]") {
   for (const Contender& contender : contenders())
     for (std::size_t fault = 1; fault <= static_cast<std::size_t>(thorough(4, 1)); ++fault) {
       if (is_database(contender)) continue;
@@ -70,7 +70,7 @@ TEST_CASE("every protocol that can be compared decides under every fault", "[lab
     }
 }
 
-TEST_CASE("the loss of a leader costs an election, and that of a follower nothing", "[lab]") {
+TEST_CASE("the loss of a leader costs an election, and that of a follower nothing", "[lab][full]") {
   const auto gap = [](std::string_view fault) {
     return *scores_of(comparing(R"({"role": "raft.server", "config": {"election_timeout_min": "1s",
                                     "election_timeout_max": "1200ms"}}, {"role": "abd.server"})",
@@ -82,7 +82,7 @@ TEST_CASE("the loss of a leader costs an election, and that of a follower nothin
   CHECK(gap("crash_leader") < ms(2000));
 }
 
-TEST_CASE("a broken claim is in the row of the protocol that broke it", "[lab]") {
+TEST_CASE("a broken claim is in the row of the protocol that broke it", "[lab][full]") {
   const auto scores = scores_of(
       comparing(R"({"role": "raft.server"}, {"role": "primary.server"}, {"role": "abd.server"})", 3, "pause_leader"));
   CHECK(scores[0].verdict == checkers::Answer::holds);
@@ -91,7 +91,7 @@ TEST_CASE("a broken claim is in the row of the protocol that broke it", "[lab]")
   CHECK(cells_of(scores[1]).back().text.starts_with("broken: "));
 }
 
-TEST_CASE("the table follows a timeline to the moment shown, and comes to the same as in a plain run", "[lab]") {
+TEST_CASE("the table follows a timeline to the moment shown, and comes to the same as in a plain run", "[lab][full]") {
   const Scenario scenario = comparing(R"({"role": "raft.server"}, {"role": "chain.server"})", 3, "crash_leader");
   Timeline timeline(scenario.spec, {scenario.limits(scenario.until)});
   Scoreboard board(scenario, *side_by_side_in(scenario.text));

@@ -7,7 +7,7 @@
 
 namespace netsplit::standing_test {
 
-TEST_CASE("what is heard of a role is what its whole description says of its standing") {
+TEST_CASE("what is heard of a role is what its whole description says of its standing", "[full]") {
   for (const char* name : {"raft/steady_state", "transactions/two_phase_commit", "correctness/stale_reads"}) {
     const auto scenario = std::get<Scenario>(load_builtin(name));
     World world(scenario.spec);

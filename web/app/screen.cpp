@@ -14,6 +14,7 @@
 #include "web/model/run/chain_mark.h"
 #include "web/views/common/fault_boundary.h"
 #include "web/views/common/withheld_verdict.h"
+#include "web/views/figure/figure_view.h"
 #include "web/views/panels/notice.h"
 #include "web/views/panels/top_bar.h"
 #include "web/views/panels/transport.h"

@@ -13,7 +13,7 @@
 #include "core/protocols/console_of.h"
 #include "core/protocols/importer.h"
 #include "core/protocols/mesh_graph.h"
-#include "core/protocols/monitoring.h"
+#include "core/protocols/parts/monitoring/monitoring.h"
 #include "core/protocols/review.h"
 #include "core/scenario/listing.h"
 #include "core/scenario/yaml_scenario.h"

@@ -4,7 +4,7 @@
 
 #include "core/edit/draft.h"
 #include "core/protocols/assumptions.h"
-#include "core/protocols/monitoring.h"
+#include "core/protocols/parts/monitoring/monitoring.h"
 #include "core/text/plain_text.h"
 #include "web/base/words.h"
 #include "web/views/dashboard/dashboard_view.h"

@@ -215,7 +215,8 @@ TEST_CASE("a cart that too few replicas have confirmed may be seen later", "[cli
   CHECK(run.linearizable == checkers::Answer::holds);
 }
 
-TEST_CASE("correct stores are linearizable where half of all messages come twice", "[property][client][duplicates]") {
+TEST_CASE("correct stores are linearizable where half of all messages come twice",
+          "[property][client][duplicates][full]") {
   const Store store = GENERATE(from_range(kStores));
   std::vector<std::uint64_t> not_shown;
   for (std::uint64_t seed = 1; seed <= thorough<std::uint64_t>(100, 6); ++seed)

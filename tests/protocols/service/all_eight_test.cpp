@@ -9,7 +9,7 @@ constexpr std::int64_t kCents = 10'000'000;  ///< in billionths of a dollar
 
 }  // namespace
 
-TEST_CASE("each of the eight fallacies hurts the shop of the ninth lab") {
+TEST_CASE("each of the eight fallacies hurts the shop of the ninth lab", "[full]") {
   const Measured shop("fallacies/all_eight");
   const std::int64_t wait = shop["median wait"];
   CHECK(wait > 5 * 84 * kMilliseconds);                 // latency: five crossings there and back
@@ -22,7 +22,7 @@ TEST_CASE("each of the eight fallacies hurts the shop of the ninth lab") {
   CHECK(shop["catalogue's bill"] > kCents);             // transport cost
 }
 
-TEST_CASE("the shop that expects all eight loses no reader, no cent and little money") {
+TEST_CASE("the shop that expects all eight loses no reader, no cent and little money", "[full]") {
   const Measured shop("fallacies/all_eight_cured");
   CHECK(shop["median wait"] < 200 * kMilliseconds);
   CHECK(shop["readers without a page"] == 0);

@@ -74,7 +74,7 @@ TEST_CASE("draining before a restart loses nobody") {
   CHECK(cured["people without an answer"] == 0);
 }
 
-TEST_CASE("machines that are there or come soon turn fewer people away than those that come late") {
+TEST_CASE("machines that are there or come soon turn fewer people away than those that come late", "[full]") {
   const std::int64_t late = Measured("services/too_late")["turned away"];
   CHECK(late > 3 * Measured("services/too_late_cured")["turned away"]);
 }

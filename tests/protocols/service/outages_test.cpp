@@ -34,7 +34,7 @@ TEST_CASE("retries of many callers keep a service down after five slow seconds, 
   CHECK(recovers(1));
 }
 
-TEST_CASE("whoever resolved a name once never finds the machines that came later") {
+TEST_CASE("whoever resolved a name once never finds the machines that came later", "[full]") {
   // gRPC, issue 12295: one machine at the start, and five when the autoscaler has seen the load.
   const auto recovers = [](const char* once) {
     return restored(fmt::format(

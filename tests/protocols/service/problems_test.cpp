@@ -29,7 +29,7 @@ TEST_CASE("calls that go round in a circle are refused, unless a depth ends them
             .starts_with("/nodes/0/config/steps: found calls that go round in a circle, a to a;"));
 }
 
-TEST_CASE("a circle is found through names, pools of machines and caches, too") {
+TEST_CASE("a circle is found through names, pools of machines and caches, too", "[full]") {
   const std::string names =
       R"({"name": "names", "role": "dns.server", "config": {"records": [{"name": "shop", "nodes": ["a"]}]}},
     {"name": "near", "role": "dns.resolver", "config": {"parent": "names"}},
@@ -46,7 +46,7 @@ TEST_CASE("a circle is found through names, pools of machines and caches, too") 
             .starts_with("/nodes/0/config/steps: found calls that go round in a circle, a to cache to a;"));
 }
 
-TEST_CASE("a name that no name server has a record of is refused where it is asked for") {
+TEST_CASE("a name that no name server has a record of is refused where it is asked for", "[full]") {
   const std::string names = R"(, {"name": "s", "role": "service"},
     {"name": "names", "role": "dns.server", "config": {"records": [{"name": "shop", "nodes": ["s"]}, {"name": "later"}]}},
     {"name": "none", "role": "dns.server"}, {"name": "q", "role": "queue.broker"},
@@ -71,14 +71,14 @@ TEST_CASE("a name that no name server has a record of is refused where it is ask
           .starts_with("/nodes/0/config/steps/0/name: found \"x\""));
 }
 
-TEST_CASE("two records of one name are refused") {
+TEST_CASE("two records of one name are refused", "[full]") {
   CHECK(
       answer(
           R"({"name": "names", "role": "dns.server", "config": {"records": [{"name": "a"}, {"name": "b"}, {"name": "a"}]}})") ==
       "/nodes/0/config/records/2/name: found \"a\" again, expected one record for each name");
 }
 
-TEST_CASE("a resolver that leads to no name server is refused") {
+TEST_CASE("a resolver that leads to no name server is refused", "[full]") {
   const auto resolver = [](const char* config) {
     return answer(
         std::string(R"({"name": "r", "role": "dns.resolver", "config": {)") + config +
@@ -91,7 +91,7 @@ TEST_CASE("a resolver that leads to no name server is refused") {
         "/nodes/0/config/parent: found s, a service, expected one of dns.server, dns.resolver, route53.hosted_zone");
 }
 
-TEST_CASE("who asks somebody that never answers such questions is told so") {
+TEST_CASE("who asks somebody that never answers such questions is told so", "[full]") {
   const auto asks = [](const char* role, const char* config) {
     return answer(std::string(R"({"name": "a", "role": ")") + role + R"(", "config": {)" + config +
                   R"(}}, {"name": "s", "role": "service"}, {"name": "q", "role": "queue.broker"})");
@@ -133,7 +133,7 @@ TEST_CASE("rules for requests that wait are refused where none ever waits") {
   CHECK(service(R"("queue": 5, "queue_time": "50ms", "order": "lifo", "concurrency": 1)") == "fine");
 }
 
-TEST_CASE("whom a step asks has to answer such questions") {
+TEST_CASE("whom a step asks has to answer such questions", "[full]") {
   const auto step = [](const char* how, const char* to, const char* more = "") {
     return answer(std::string(R"({"name": "a", "role": "service", "config": {"steps": [{"time": "1ms"}, {"do": ")") +
                   how + R"(", "to": [")" + to + R"("])" + more +

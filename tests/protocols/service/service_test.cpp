@@ -51,7 +51,7 @@ TEST_CASE("CPU time and a call that begin together do not wait for each other") 
   CHECK(client(world, "c").latency_sum == ms(2 + 15));
 }
 
-TEST_CASE("a question to all goes to all who answer to a name, and fails when nobody does") {
+TEST_CASE("a question to all goes to all who answer to a name, and fails when nobody does", "[full]") {
   const auto asked = [](const char* nodes) {
     return run(one_client(R"("most": 10, "servers": ["a"])") +
                    fmt::format(R"(, {{"name": "a", "role": "service", "config": {{"steps": [
