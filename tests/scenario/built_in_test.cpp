@@ -27,10 +27,8 @@ std::string flattened(std::string_view json) {
 
 /// Tables as a player has them, with a lesson in two parts and one in a single part.
 struct EmptyTables {
-  std::vector<EmbeddedScenario> current{
-      {"course/saga", {}}, {"services/cold_cache", {}}, {"services/cold_cache_cured", {}}};
-  std::vector<ArchivedScenario> archived{
-      {"course/saga", 1, {}}, {"services/cold_cache_cured", 1, {}}, {"course/saga", 2, {}}};
+  std::vector<EmbeddedScenario> current{{"course/saga", {}}, {"cdn/stampede", {}}, {"cdn/stampede_cured", {}}};
+  std::vector<ArchivedScenario> archived{{"course/saga", 1, {}}, {"cdn/stampede_cured", 1, {}}, {"course/saga", 2, {}}};
   SuppliedTexts texts{{current, archived, {}, false}};
 };
 
@@ -95,11 +93,11 @@ TEST_CASE("a scenario misses its file and its editions until each is supplied", 
 
 TEST_CASE("either part of a lesson needs the files of both", "[built_in]") {
   EmptyTables player;
-  for (const char* part : {"services/cold_cache", "services/cold_cache_cured"}) {
+  for (const char* part : {"cdn/stampede", "cdn/stampede_cured"}) {
     Paths missing = player.texts.missing_files(part);
     std::sort(missing.begin(), missing.end());
-    CHECK(missing == Paths{"scenarios/archive/1/services/cold_cache_cured.json", "scenarios/services/cold_cache.json",
-                           "scenarios/services/cold_cache_cured.json"});
+    CHECK(missing == Paths{"scenarios/archive/1/cdn/stampede_cured.json", "scenarios/cdn/stampede.json",
+                           "scenarios/cdn/stampede_cured.json"});
   }
 }
 

@@ -11,8 +11,7 @@ namespace netsplit {
 template <>
 inline constexpr bool kIsNotPacked<request::Act> = true;
 
-namespace {
-
+/// Not in an unnamed namespace, because Clang 14 cannot count the fields of such a type.
 struct HandedOver {
   struct Figure {
     std::string view;
@@ -32,6 +31,8 @@ struct HandedOver {
   bool step_in_address = false;
   std::vector<AnyRequest> waiting;
 };
+
+namespace {
 
 Request request_of(const AnyRequest& any) {
   Request request;

@@ -69,7 +69,7 @@ TEST_CASE("bytes are told in the unit that fits") {
   CHECK(format_bytes(999'600) == "1 MB");
 }
 
-TEST_CASE("names of code become words") {
+TEST_CASE("names of code become words", "[full]") {
   CHECK(humanize("raft.append_entries") == "append entries");
   CHECK(humanize("raft.of_group") == "raft message");
   CHECK(humanize("AppendEntries") == "append entries");

@@ -76,7 +76,7 @@ TEST_CASE("the map leaves out only what is superseded, and no path has a second 
   }
 }
 
-TEST_CASE("a first part leads to its second, and that to the next card") {
+TEST_CASE("a first part leads to its second, and that to the next card", "[full]") {
   const auto next = [](const LearningPath* path, std::string_view name) {
     auto scenario = std::get<Scenario>(load_builtin(name));
     lead_along(path, scenario);

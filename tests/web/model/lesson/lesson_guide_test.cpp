@@ -241,7 +241,7 @@ TEST_CASE("the elements of a lesson say all that the panel shows") {
   CHECK(lesson_json(none) == "[]");
 }
 
-TEST_CASE("the steps of the other part keep their marks") {
+TEST_CASE("the steps of the other part keep their marks", "[full]") {
   const Scenario first = std::get<Scenario>(load_builtin("agreement/duelling_proposers"));
   const Scenario second = std::get<Scenario>(load_builtin("agreement/duelling_proposers_cured"));
   LessonGuide before;
@@ -258,7 +258,7 @@ TEST_CASE("the steps of the other part keep their marks") {
   CHECK(guide.score() == std::pair(1, 2));
 }
 
-TEST_CASE("a claim that broke before the lesson begins is withheld until the first question is answered") {
+TEST_CASE("a claim that broke before the lesson begins is withheld until the first question is answered", "[full]") {
   const Scenario scenario = std::get<Scenario>(load_builtin("cdn/stampede"));
   const Time early = std::chrono::milliseconds{3};
   LessonGuide guide;

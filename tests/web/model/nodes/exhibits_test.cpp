@@ -28,7 +28,7 @@ struct Lesson : RunningSystem {
 
 }  // namespace
 
-TEST_CASE("Two sessions show what they ran and got, beside the rows", "[exhibits]") {
+TEST_CASE("Two sessions show what they ran and got, beside the rows", "[exhibits][full]") {
   const Lesson doctors("databases/two_doctors");
   CHECK(doctors.rows(300ms, 0) ==
         "BEGIN; SELECT day0000, on call; SELECT day0001, on call; UPDATE day0000 = off call, ok; COMMIT, ok");
@@ -42,7 +42,7 @@ TEST_CASE("Two sessions show what they ran and got, beside the rows", "[exhibits
   CHECK(doctors.rows(1450ms, 2) == "row night0000, committed off call; row night0001, committed on call");
 }
 
-TEST_CASE("Going back in time takes back statements and rows", "[exhibits]") {
+TEST_CASE("Going back in time takes back statements and rows", "[exhibits][full]") {
   const Lesson bank("databases/repeatable_read_transfer");
   CHECK(bank.rows(2600ms, 2) == "row p/cleo, committed 70; row p/dan, committed 50; row p/shop, committed 180");
   CHECK(bank.rows(1100ms, 2) == "row m/ann, committed 70; row m/bob, committed 50; row m/shop, committed 150");
@@ -51,7 +51,7 @@ TEST_CASE("Going back in time takes back statements and rows", "[exhibits]") {
   CHECK(bank.at(50ms).rows.empty());
 }
 
-TEST_CASE("An edge is stale while it serves an older version than its origin has", "[exhibits]") {
+TEST_CASE("An edge is stale while it serves an older version than its origin has", "[exhibits][full]") {
   const Lesson cdn("cdn/old_price_in_sydney");
   const auto stale = [&](Time time) {
     std::string names;
@@ -65,7 +65,7 @@ TEST_CASE("An edge is stale while it serves an older version than its origin has
   CHECK(stale(70s).empty());
 }
 
-TEST_CASE("A pod that fits nowhere is shown with the scheduler's reason", "[exhibits]") {
+TEST_CASE("A pod that fits nowhere is shown with the scheduler's reason", "[exhibits][full]") {
   const Lesson cluster("kubernetes/yaml_to_pod");
   CHECK(cluster.at(11s).room == 0);
   const Exhibit pending = cluster.at(25s);
@@ -74,7 +74,8 @@ TEST_CASE("A pod that fits nowhere is shown with the scheduler's reason", "[exhi
   CHECK(pending.note.text.ends_with("0/3 nodes are available: 3 Insufficient cpu."));
 }
 
-TEST_CASE("The copies of a volume show their log positions, and a write quorum has reached the mark", "[exhibits]") {
+TEST_CASE("The copies of a volume show their log positions, and a write quorum has reached the mark",
+          "[exhibits][full]") {
   const Lesson aurora("databases/log_only");
   const Exhibit log = aurora.at(GENERATE(106ms, 200ms, 400ms));
   REQUIRE(log.rows.size() == 6);
@@ -87,7 +88,7 @@ TEST_CASE("The copies of a volume show their log positions, and a write quorum h
   CHECK(reached >= 4);
 }
 
-TEST_CASE("What a recovery finds on three copies is not yet shown as durable", "[exhibits]") {
+TEST_CASE("What a recovery finds on three copies is not yet shown as durable", "[exhibits][full]") {
   const Lesson aurora("tour/databases");
   const std::int64_t before = aurora.at(9s).marks[0].at;
   aurora.timeline->act(command::Crash{aurora.node("db"), false});
@@ -95,7 +96,7 @@ TEST_CASE("What a recovery finds on three copies is not yet shown as durable", "
   CHECK(aurora.at(13s).marks[0].at == before);
 }
 
-TEST_CASE("The durable point outlasts a lost zone, the writer's crash and the repair", "[exhibits]") {
+TEST_CASE("The durable point outlasts a lost zone, the writer's crash and the repair", "[exhibits][full]") {
   const Lesson aurora("databases/zone_and_one_more");
   CHECK(aurora.at(3s).title == "The log: 4 of 6 copies up");
   CHECK(aurora.at(4500ms).note.tone == Tone::bad);
@@ -110,7 +111,7 @@ TEST_CASE("The durable point outlasts a lost zone, the writer's crash and the re
   CHECK(aurora.at(25s).title == "The log: 6 of 6 copies up");
 }
 
-TEST_CASE("Ranges show their leaseholders and their load", "[exhibits]") {
+TEST_CASE("Ranges show their leaseholders and their load", "[exhibits][full]") {
   const Lesson hot("databases/hot_range");
   const Exhibit one = hot.at(8s);
   REQUIRE(one.rows.size() == 1);
@@ -124,7 +125,7 @@ TEST_CASE("Ranges show their leaseholders and their load", "[exhibits]") {
   CHECK(two.rows[1].bar->to == 0);
 }
 
-TEST_CASE("A clock is shown against the limit at which its node stops", "[exhibits]") {
+TEST_CASE("A clock is shown against the limit at which its node stops", "[exhibits][full]") {
   const Lesson clocks("databases/clock_400ms_off");
   CHECK(clocks.at(2s).title == "Ranges");
   CHECK(clocks.rows(5s) == "n1, 0 ms; n2, +390 ms; n3, 0 ms");
@@ -133,7 +134,7 @@ TEST_CASE("A clock is shown against the limit at which its node stops", "[exhibi
   CHECK(clocks.at(10s, 1).rows[1].cells[3].text == "no service");
 }
 
-TEST_CASE("A commit waits until its timestamp has left the interval of its server", "[exhibits]") {
+TEST_CASE("A commit waits until its timestamp has left the interval of its server", "[exhibits][full]") {
   const Lesson spanner("databases/commit_wait");
   const Exhibit waiting = spanner.at(10019ms);
   CHECK(rows_in_words(waiting, true) == "wait1, waits 5 ms; wait2, ±4 ms; wait3, ±4 ms");
@@ -150,7 +151,7 @@ TEST_CASE("A commit waits until its timestamp has left the interval of its serve
   CHECK(store.rows(29500ms).starts_with("r1, ±6.9 ms"));
 }
 
-TEST_CASE("Each customer is shown with what it has lost of its shard", "[exhibits]") {
+TEST_CASE("Each customer is shown with what it has lost of its shard", "[exhibits][full]") {
   const Lesson cells("aws/cells");
   const auto without_workers = [&](Time time) {
     int count = 0;
@@ -163,7 +164,7 @@ TEST_CASE("Each customer is shown with what it has lost of its shard", "[exhibit
   CHECK(without_workers(50s) == 1);
 }
 
-TEST_CASE("Comparisons and systems without such data have no exhibits", "[exhibits]") {
+TEST_CASE("Comparisons and systems without such data have no exhibits", "[exhibits][full]") {
   const Lesson lesson(GENERATE("databases/choose_for_a_shop", "raft/leader_crash"));
   lesson.timeline->seek(100ms);
   CHECK(exhibits_of(*lesson.timeline).empty());

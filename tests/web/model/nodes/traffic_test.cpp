@@ -100,7 +100,7 @@ TEST_CASE("A run that takes the place of another at the same moment has rings of
   CHECK(storm.traffic.answers.of(timeline.world().find("shoppers")).served > 50);
 }
 
-TEST_CASE("What waits in a queue is its pile, and a client that has crashed waits for nothing") {
+TEST_CASE("What waits in a queue is its pile, and a client that has crashed waits for nothing", "[full]") {
   RunningSystem system(R"({"version": 1, "seed": 3, "until": "60s",
     "nodes": [{"name": "q", "role": "queue.broker"}, {"name": "p", "role": "queue.producer"},
               {"name": "api", "role": "service", "config": {"steps": [{"do": "wait", "time": "30s"}]}},

@@ -58,7 +58,7 @@ TEST_CASE("A storm of retries is told as an outage for as long as it lasts") {
   CHECK(run.verdict_at(50 * kSecond).tone == Tone::bad);
 }
 
-TEST_CASE("In no scenario of services is nobody served under a green badge") {
+TEST_CASE("In no scenario of services is nobody served under a green badge", "[full]") {
   for (const EmbeddedScenario& embedded : embedded_scenarios()) {
     if (!std::string_view(embedded.name).starts_with("services/")) continue;
     INFO(embedded.name);
@@ -102,7 +102,8 @@ TEST_CASE("A click on the red badge goes to the beginning of the outage, where i
   CHECK(run.verdict().tone == Tone::bad);
 }
 
-TEST_CASE("Clients of stores and publishers are missed like any others, and the badge is not green afterwards") {
+TEST_CASE("Clients of stores and publishers are missed like any others, and the badge is not green afterwards",
+          "[full]") {
   const std::string queue = R"("nodes": [{"name": "q", "role": "queue.broker"}, {"name": "p", "role": "queue.producer"},
     {"name": "w", "role": "queue.consumer"}],
     "faults": [{"at": "5s", "do": "crash", "node": "q", "for": "12s"}])";
@@ -156,7 +157,7 @@ TEST_CASE("Input that is not understood makes the verdict unknown") {
   CHECK(verdict.sentence.find("line 3") != std::string::npos);
 }
 
-TEST_CASE("Publishers whose queue is gone are told of although others are served") {
+TEST_CASE("Publishers whose queue is gone are told of although others are served", "[full]") {
   Run run(R"("nodes": [{"name": "q", "role": "queue.broker"}, {"name": "p", "role": "queue.producer"},
     {"name": "api", "role": "service"}, {"name": "people", "role": "service.client", "config": {"servers": "api"}}],
     "faults": [{"at": "5s", "do": "crash", "node": "q"}])");
@@ -165,14 +166,14 @@ TEST_CASE("Publishers whose queue is gone are told of although others are served
   CHECK(begins(verdict.sentence, "No request of p has succeeded for 10 s"));
 }
 
-TEST_CASE("Nobody has been served only since the last group of clients was") {
+TEST_CASE("Nobody has been served only since the last group of clients was", "[full]") {
   Run run(R"("nodes": [{"name": "q", "role": "queue.broker"}, {"name": "p", "role": "queue.producer"},
     {"name": "api", "role": "service"}, {"name": "people", "role": "service.client", "config": {"servers": "api"}}],
     "faults": [{"at": "5s", "do": "crash", "node": "q"}, {"at": "25s", "do": "crash", "node": "api"}])");
   CHECK(begins(run.verdict_at(40 * kSecond).badge, "Nobody served for 1"));
 }
 
-TEST_CASE("Workers who learn that there is nothing to do are no clients who are served") {
+TEST_CASE("Workers who learn that there is nothing to do are no clients who are served", "[full]") {
   Run run(R"("nodes": [{"name": "people", "role": "service.client", "config": {"servers": "api"}},
     {"name": "api", "role": "service", "config": {"steps": [{"do": "publish", "to": "jobs"}]}},
     {"name": "jobs", "role": "queue.broker"}, {"name": "w1..w3", "role": "queue.consumer"}],
@@ -205,7 +206,7 @@ TEST_CASE("Another future forgets the outages of the one that was cut off") {
   CHECK(health.periods[0].length() < 5 * kSecond);
 }
 
-TEST_CASE("the badge is amber as soon as a failover begins, and tells of its worst alarm afterwards") {
+TEST_CASE("the badge is amber as soon as a failover begins, and tells of its worst alarm afterwards", "[full]") {
   Run run(load_builtin("templates/shop",
                        {.settings = {{"users/config/rate", "10"},
                                      {"faults", R"([{"at": "10s", "do": "crash", "node": "db1", "for": "35s"}])"}}}));
@@ -215,7 +216,7 @@ TEST_CASE("the badge is amber as soon as a failover begins, and tells of its wor
   CHECK(begins(run.verdict_at(55 * kSecond).badge, "Was down for"));
 }
 
-TEST_CASE("a broken objective is named as its author has spelled it") {
+TEST_CASE("a broken objective is named as its author has spelled it", "[full]") {
   Run run(load_builtin("databases/choose_for_a_shop"));
   run.timeline.seek(9 * kSecond);
   CHECK(judge(run.timeline, run.scenario, StoreJudge()).badge == "Broken: Spanner Within 50 ms");

@@ -45,7 +45,7 @@ TEST_CASE("a message kind keeps its number from its first appearance on") {
   CHECK(index.kind_number(kPing) == 1);
 }
 
-TEST_CASE("over connections, messages that carry records come first and share no hue, and TCP's come last") {
+TEST_CASE("over connections, messages that carry records come first and share no hue, and TCP's come last", "[full]") {
   static constexpr Label kConnect{"connect"};
   static constexpr Label kFetch{"fetch"};
   static constexpr Label kProduce{"produce"};

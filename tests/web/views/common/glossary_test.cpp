@@ -123,7 +123,7 @@ TEST_CASE("Terms are found in a text as whole words, the longest first, each onc
   CHECK(terms_in("The next one is no match for it.").empty());
 }
 
-TEST_CASE("A term comes from the families of the open scenario") {
+TEST_CASE("A term comes from the families of the open scenario", "[full]") {
   const World kafka(std::get<Scenario>(load_builtin("tour/kafka")).spec);
   const World raft(std::get<Scenario>(load_builtin("tour/consensus")).spec);
   CHECK(terms_in("the log", &kafka).empty());

@@ -15,7 +15,7 @@ constexpr ImVec2 kPhone = kSizes[2];
 
 }  // namespace
 
-TEST_CASE("In every scenario, names, nodes, zones and buttons keep clear of one another", "[picture]") {
+TEST_CASE("In every scenario, names, nodes, zones and buttons keep clear of one another", "[picture][full]") {
   LoneStage stage;
   const auto all = embedded_scenarios();
   for (std::size_t i = 0; i < all.size(); i += thorough<std::size_t>(1, 12)) {
@@ -31,7 +31,7 @@ TEST_CASE("In every scenario, names, nodes, zones and buttons keep clear of one 
   }
 }
 
-TEST_CASE("A comparison gives each system a lane of its own", "[picture]") {
+TEST_CASE("A comparison gives each system a lane of its own", "[picture][full]") {
   LoneStage stage;
   stage.open(std::get<Scenario>(load_builtin("databases/choose_for_a_shop")));
   const World& world = stage.timeline->world();
@@ -47,7 +47,7 @@ TEST_CASE("A comparison gives each system a lane of its own", "[picture]") {
     }
 }
 
-TEST_CASE("A selected node that is absent has no button", "[picture]") {
+TEST_CASE("A selected node that is absent has no button", "[picture][full]") {
   LoneStage stage;
   stage.open(std::get<Scenario>(load_builtin("services/one_to_many")));
   const World& world = stage.timeline->world();
@@ -58,7 +58,7 @@ TEST_CASE("A selected node that is absent has no button", "[picture]") {
   }
 }
 
-TEST_CASE("On a phone, partitions keep their names and the legend has one line", "[picture]") {
+TEST_CASE("On a phone, partitions keep their names and the legend has one line", "[picture][full]") {
   LoneStage stage;
   stage.open(std::get<Scenario>(load_builtin("kafka/where_does_it_go")));
   stage.timeline->seek(ms(8000));
@@ -100,7 +100,7 @@ TEST_CASE("A legend names only what is on the stage or was just now", "[picture]
   }
 }
 
-TEST_CASE("A name stays with its node when buttons take its place", "[picture]") {
+TEST_CASE("A name stays with its node when buttons take its place", "[picture][full]") {
   LoneStage stage;
   stage.open(std::get<Scenario>(load_builtin("cdn/old_price_in_sydney")));
   stage.timeline->seek(ms(20'400));
@@ -109,7 +109,7 @@ TEST_CASE("A name stays with its node when buttons take its place", "[picture]")
   CHECK(StageFaults(stage).of_names() == "");
 }
 
-TEST_CASE("A card has room for a long reason why a pod is pending", "[picture]") {
+TEST_CASE("A card has room for a long reason why a pod is pending", "[picture][full]") {
   LoneStage stage;
   stage.open(std::get<Scenario>(load_builtin("tour/kubernetes")));
   stage.timeline->seek(ms(25'000));

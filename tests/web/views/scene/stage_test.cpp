@@ -387,7 +387,7 @@ TEST_CASE("Two fingers move and enlarge the picture") {
   CHECK_FALSE(desk.stage.view().empty());
 }
 
-TEST_CASE("Each name in the shop stands right below its node", "[picture]") {
+TEST_CASE("Each name in the shop stands right below its node", "[picture][full]") {
   const std::string shop = builtin_text("templates/shop");
   // The stage of a desktop window, and that of an embed. After 1.5 s most nodes have a second line.
   for (const ImVec2 size : {ImVec2{696, 488}, ImVec2{640, 372}}) {
@@ -403,7 +403,7 @@ TEST_CASE("Each name in the shop stands right below its node", "[picture]") {
   }
 }
 
-TEST_CASE("On a phone, each name in the shop stands in line with its node", "[picture]") {
+TEST_CASE("On a phone, each name in the shop stands in line with its node", "[picture][full]") {
   const Desk desk(builtin_text("templates/shop").c_str(), {390, 410}, ms(1500));
   for (const HostSpec& host : desk.system.scenario.spec.hosts) {
     INFO(host.name);
@@ -417,7 +417,7 @@ TEST_CASE("On a phone, each name in the shop stands in line with its node", "[pi
   }
 }
 
-TEST_CASE("The stage shows the pools of a lesson about them, also in an embed and on a phone", "[picture]") {
+TEST_CASE("The stage shows the pools of a lesson about them, also in an embed and on a phone", "[picture][full]") {
   const std::string lesson = builtin_text("databases/pool_ran_dry");
   for (const ImVec2 size : {ImVec2{696, 488}, ImVec2{358, 372}, ImVec2{390, 240}}) {
     INFO(size.x);
@@ -428,7 +428,7 @@ TEST_CASE("The stage shows the pools of a lesson about them, also in an embed an
   }
 }
 
-TEST_CASE("A meter counts a pool's connections and the requests that wait for one", "[picture]") {
+TEST_CASE("A meter counts a pool's connections and the requests that wait for one", "[picture][full]") {
   const RunningSystem lesson(builtin_text("databases/pool_ran_dry").c_str());
   const auto read = [&](std::string_view node) {
     return meter_of(lesson.timeline->world().role(lesson.node(node))).value_or(PoolMeter{});
@@ -443,7 +443,7 @@ TEST_CASE("A meter counts a pool's connections and the requests that wait for on
   CHECK(read("payments") == PoolMeter{});
 }
 
-TEST_CASE("The legend names all twelve workloads of a cluster", "[picture]") {
+TEST_CASE("The legend names all twelve workloads of a cluster", "[picture][full]") {
   constexpr int kWorkloads = 12;
   const auto name = [](int i) { return "workload-" + std::to_string(i); };
   std::string pods;

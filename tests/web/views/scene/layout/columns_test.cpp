@@ -27,7 +27,7 @@ constexpr const char* kShop = R"({"name": "db1..db3", "role": "raft.server"},
 
 }  // namespace
 
-TEST_CASE("Requests go from the left to the right, in whatever order the nodes are written") {
+TEST_CASE("Requests go from the left to the right, in whatever order the nodes are written", "[full]") {
   const Laid shop(kShop);
   const char* way[] = {"people", "front", "api1", "jobs", "worker1", "db1"};
   for (std::size_t i = 1; i < std::size(way); ++i) {
@@ -38,14 +38,14 @@ TEST_CASE("Requests go from the left to the right, in whatever order the nodes a
   CHECK(shop.at("worker1").x == shop.at("worker3").x);
 }
 
-TEST_CASE("A tall pane has them from the top down") {
+TEST_CASE("A tall pane has them from the top down", "[full]") {
   const Laid shop(kShop, 0.5f);
   CHECK(shop.at("front").y > shop.at("people").y);
   CHECK(shop.at("db1").y > shop.at("jobs").y);
   CHECK(shop.at("api1").y == shop.at("api2").y);
 }
 
-TEST_CASE("Workers are as large as other servers, and only clients are small") {
+TEST_CASE("Workers are as large as other servers, and only clients are small", "[full]") {
   const Laid shop(kShop);
   const auto is_client = [&](std::string_view name) { return shop.layout.is_client(index_of(shop.system.node(name))); };
   CHECK(is_client("people"));
@@ -53,7 +53,7 @@ TEST_CASE("Workers are as large as other servers, and only clients are small") {
   CHECK_FALSE(is_client("jobs"));
 }
 
-TEST_CASE("The shop reads along its calls, each zone is a band, and nothing overlaps") {
+TEST_CASE("The shop reads along its calls, each zone is a band, and nothing overlaps", "[full]") {
   const RunningSystem shop(std::get<Scenario>(load_builtin("templates/shop")).text.c_str());
   const auto& hosts = shop.scenario.spec.hosts;
   for (const float aspect : {0.5f, 1.0f, 1.6f}) {
@@ -80,7 +80,7 @@ TEST_CASE("The shop reads along its calls, each zone is a band, and nothing over
   }
 }
 
-TEST_CASE("The shop's picture has lines to the cache, the database and the brokers") {
+TEST_CASE("The shop's picture has lines to the cache, the database and the brokers", "[full]") {
   const RunningSystem shop(std::get<Scenario>(load_builtin("templates/shop")).text.c_str());
   shop.timeline->seek(std::chrono::seconds{9});
   UsedLinks used;
@@ -91,7 +91,7 @@ TEST_CASE("The shop's picture has lines to the cache, the database and the broke
   }
 }
 
-TEST_CASE("Each of several accounts has a frame around its nodes", "[picture]") {
+TEST_CASE("Each of several accounts has a frame around its nodes", "[picture][full]") {
   const RunningSystem two(std::get<Scenario>(load_builtin("aws/two_accounts")).text.c_str());
   const Layout layout = lay_out_system(two.timeline->world(), two.scenario, 1.6f);
   const auto account_of = [&](std::string_view node) {
@@ -108,7 +108,7 @@ TEST_CASE("Each of several accounts has a frame around its nodes", "[picture]") 
   for (const LayoutArea& area : lay_out_system(one.timeline->world(), one.scenario, 1.6f).areas) CHECK(!area.rack);
 }
 
-TEST_CASE("A database that is found by its name stands behind those who use it", "[picture]") {
+TEST_CASE("A database that is found by its name stands behind those who use it", "[picture][full]") {
   const RunningSystem lesson(std::get<Scenario>(load_builtin("databases/unnoticed_failover")).text.c_str());
   for (const float aspect : {0.96f, 1.6f}) {
     const Layout layout = lay_out_system(lesson.timeline->world(), lesson.scenario, aspect);

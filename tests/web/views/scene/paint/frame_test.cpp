@@ -185,7 +185,7 @@ TEST_CASE("A message dropped by hand falls off its way and is forgotten after a 
                      [](const FallView& f) { return f.reason == DropReason::by_command; }));
 }
 
-TEST_CASE("A client keeps no line to a server that it has left for another") {
+TEST_CASE("A client keeps no line to a server that it has left for another", "[full]") {
   Composer c(R"({"version": 1, "until": "30s", "nodes": [
     {"name": "user", "role": "kv.client", "config": {"servers": "s1", "think_time": "200ms"}},
     {"name": "s1..s2", "role": "abd.server"}],

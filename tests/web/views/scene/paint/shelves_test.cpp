@@ -43,14 +43,14 @@ struct Shown {
 
 }  // namespace
 
-TEST_CASE("Writers, keepers of logs and readers stand from the left to the right", "[shelves]") {
+TEST_CASE("Writers, keepers of logs and readers stand from the left to the right", "[shelves][full]") {
   const Shown shown(cluster(3, 3));
   CHECK(shown.x("p") < shown.x("b1"));
   CHECK(shown.x("b1") == shown.x("b3"));
   CHECK(shown.layout.shelves.at(0).box.max.x < shown.x("c1"));
 }
 
-TEST_CASE("No link to a keeper passes over a writer, a controller or the name of one", "[shelves]") {
+TEST_CASE("No link to a keeper passes over a writer, a controller or the name of one", "[shelves][full]") {
   const RunningSystem system(R"({"version": 1, "nodes": [
     {"name": "k1..k3", "role": "kafka.controller"},
     {"name": "b1..b3", "role": "kafka.broker", "config": {"group.share.enable": true}},
@@ -69,7 +69,7 @@ TEST_CASE("No link to a keeper passes over a writer, a controller or the name of
   }
 }
 
-TEST_CASE("A broker whose process has ended shows the logs that it has kept", "[shelves]") {
+TEST_CASE("A broker whose process has ended shows the logs that it has kept", "[shelves][full]") {
   std::string text = cluster(3, 2);
   text.insert(text.size() - 1,
               R"(, "faults": [{"at": "8s", "do": "tell", "node": "b1", "request": {"stop": {"signal": "kill"}}}])");
@@ -86,7 +86,7 @@ TEST_CASE("A broker whose process has ended shows the logs that it has kept", "[
   }
 }
 
-TEST_CASE("A shelf lies over no node and no other shelf", "[shelves]") {
+TEST_CASE("A shelf lies over no node and no other shelf", "[shelves][full]") {
   const int brokers = GENERATE(3, 14);
   const RunningSystem system(cluster(brokers, 1, GENERATE("", R"(, "rack": "r1")")).c_str());
   for (const float aspect : {0.5f, 1.0f, 2.0f})
@@ -122,7 +122,7 @@ TEST_CASE("A system without such logs has no shelves", "[shelves]") {
   CHECK(lay_out_system(system.timeline->world(), system.scenario, 1.6f, 6).shelves.empty());
 }
 
-TEST_CASE("Strips have the marks that the inspector and the text view tell, forwards and back", "[shelves]") {
+TEST_CASE("Strips have the marks that the inspector and the text view tell, forwards and back", "[shelves][full]") {
   Shown shown(cluster(3, 2));
   for (const Time time : {ms(8000), ms(8050), ms(6000)}) {
     shown.at(time);
@@ -149,7 +149,7 @@ TEST_CASE("Strips have the marks that the inspector and the text view tell, forw
   CHECK(shown.shelves.described() == before);
 }
 
-TEST_CASE("Logs that a node only lists are counted", "[shelves]") {
+TEST_CASE("Logs that a node only lists are counted", "[shelves][full]") {
   Shown shown(cluster(3, 20));
   shown.at(ms(3000));
   CHECK(shown.shelves.most() == 20);

@@ -7,7 +7,7 @@
 
 namespace netsplit::tenants_test {
 
-TEST_CASE("the shelves of a cluster's machines cover no node and no other shelf", "[scene]") {
+TEST_CASE("the shelves of a cluster's machines cover no node and no other shelf", "[scene][full]") {
   std::vector<HostSpec> hosts(1);
   hosts[0].role_name = "raft.server";
   CHECK(console_of(hosts) == nullptr);
