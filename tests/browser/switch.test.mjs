@@ -9,7 +9,7 @@ import { halfBuiltSite } from "./half_built.mjs";
 import { click, drop, probe, settle, state, textFile, until, widget } from "./hands.mjs";
 import { browser, open, pageFolder, paintForNobody, pretendGraphicsCard, ready, watchPolicy } from "./harness.mjs";
 
-const lesson = "raft/leader_crash";
+const lesson = "tour/consensus";
 const programOf = (frame) => frame.evaluate(() => netsplitPage.program);
 const learn = (page, action) => page.evaluate((id) => netsplitPage.call("netsplit_learn", id, ""), action);
 const ask = (page, action) => page.evaluate((id) => netsplitPage.ask(id), action);
@@ -58,12 +58,12 @@ async function learnInPlayer(page, base) {
   assert.equal((await state(page)).scenario, "tour/one_server");
   await page.evaluate((name) => netsplitPage.withScenario(name, () => netsplitPage.call("netsplit_named", name)), lesson);
   await until(page, (s) => s.scenario === lesson, "the second lesson");
-  for (const action of ["go.3", "choose.2", "go.4"]) {
+  for (const action of ["go.1", "choose.0", "go.3"]) {
     await learn(page, action);
     await settle(page);
   }
-  const untouched = await until(page, (s) => !s.seeking && s.time_ns === 6e9, "the goal's moment");
-  await ask(page, "crash.s3");
+  const untouched = await until(page, (s) => !s.seeking && s.time_ns === 12e9, "the goal's moment");
+  await ask(page, "crash.db2");
   await until(page, (s) => s.commands === untouched.commands + 1, "the crash");
   await page.evaluate(() => netsplitPage.call("netsplit_play", 0));
   const before = await work(page);
