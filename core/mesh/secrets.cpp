@@ -33,8 +33,11 @@ void hide(Yaml& value) {
 
 bool has_key(std::string_view text) { return has_generated_key(text, 16); }
 
-bool looks_generated(const Yaml& value) {
-  return has_key(value.text) || std::any_of(value.items.begin(), value.items.end(), looks_generated);
+/// Whatever header has it: a generated key, a bearer's token, a login, or a parameter that is named like a secret.
+bool looks_secret(const Yaml& value) {
+  return has_key(value.text) || contains_any(lower_case(value.text), {"bearer "}) ||
+         without_credentials(value.text) != value.text ||
+         std::any_of(value.items.begin(), value.items.end(), looks_secret);
 }
 
 /// A query decides nothing after the route is chosen, and may carry a key.
@@ -106,11 +109,11 @@ class SecretRemover {
     for (Yaml& item : value.items) {
       if (in_match && is_one_of(value.key, "headers withoutHeaders queryParams")) {
         const std::string name = entry_name(item);
-        if (name.starts_with('@') || (!keeps_secrets_ && (is_secret_name(name) || looks_generated(item)))) hide(item);
+        if (name.starts_with('@') || (!keeps_secrets_ && (is_secret_name(name) || looks_secret(item)))) hide(item);
       } else if (value.key == "set" || value.key == "add") {
         const std::string name = entry_name(item);
         const bool decides = name == "host" || name == ":authority" || deciding_.contains(name);
-        if (!decides || is_secret_name(name) || looks_generated(item)) hide(item);
+        if (!decides || is_secret_name(name) || looks_secret(item)) hide(item);
       } else if (value.key == "tls" && is_one_of(item.key, "credentialName serverCertificate")) {
         number_certificate(item);
       } else if (value.key == "redirect" && item.key == "authority") {
@@ -120,7 +123,7 @@ class SecretRemover {
       } else if (value.key == "when") {
         const std::string_view key = Cursor(item)["key"].text();
         const bool is_header = key.starts_with(kHeaderKey);
-        if (is_header ? !keeps_secrets_ && (is_secret_name(key) || looks_generated(item))
+        if (is_header ? !keeps_secrets_ && (is_secret_name(key) || looks_secret(item))
                       : !key.starts_with("source.") && !key.ends_with(".port") && !key.ends_with(".ip"))
           hide(item);
       } else if (!in_match && is_one_of(item.key, "uri rewrite prefixRewrite replaceFullPath replacePrefixMatch") &&

@@ -104,20 +104,24 @@ bool is_short_word(std::string_view part) {
   return part.size() <= 3 || (part.size() <= kLongestWord && std::all_of(part.begin(), part.end(), is_small_letter));
 }
 
-/// Replaces only letters and digits, so a pattern keeps its structure.
+/// Replaces only letters and digits, so a pattern keeps its structure. Without a scheme the text may also be a file or an image, so
+/// only a query and generated keys leave its path.
 std::string without_url_details(std::string_view text) {
   const std::size_t scheme = text.find("://");
-  if (scheme == std::string_view::npos) return std::string(text);
-  const std::size_t host_end = text.find_first_of("/?#", scheme + 3);
+  const bool has_scheme = scheme != std::string_view::npos;
+  const std::size_t first = has_scheme ? scheme + 3 : text.find('/') + 1;
+  if (first == 0) return std::string(text);
+  const std::size_t host_end = has_scheme ? text.find_first_of("/?#", first) : text.size();
+  const std::size_t query = text.find('?', first);
   const auto goes_on = [](char c) { return is_name_character(c) || c == '-' || c == '%'; };
-  std::string kept(text.substr(0, scheme + 3));
+  std::string kept(text.substr(0, first));
   for (std::size_t at = kept.size(), end = at; at < text.size(); at = ++end) {
     while (end < text.size() && goes_on(text[end])) ++end;
     const std::string_view part = text.substr(at, end - at);
     // These begin a variable, a class of characters or the name of a group.
     const bool is_syntax = std::string_view("${[^<").find(text[at - 1]) != std::string_view::npos;
-    const bool is_secret = at < host_end ? has_generated_key(part, kShortestToken)
-                                         : !is_short_word(part) || (text[at - 1] == '=' && !part.empty());
+    const bool is_value = text[at - 1] == '=' && !part.empty() && (at > host_end || at > query);
+    const bool is_secret = is_value || (at < host_end ? has_generated_key(part, kShortestToken) : !is_short_word(part));
     kept.append(is_secret && !is_syntax ? kRedacted : part).append(text.substr(end, 1));
   }
   return kept;
@@ -166,7 +170,8 @@ std::string series_without_secrets(std::string_view series) {
 }
 
 bool may_hold_credentials(std::string_view text) {
-  return text.find("://") != std::string_view::npos || without_announced_values(without_credentials(text)) != text;
+  return text.find("://") != std::string_view::npos ||
+         without_url_details(without_announced_values(without_credentials(text))) != text;
 }
 
 bool is_secret_label(std::string_view name, std::string_view value) {

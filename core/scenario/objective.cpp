@@ -83,6 +83,19 @@ Duration hanging_age(const std::vector<checkers::Served>& all) {
   return age;
 }
 
+std::uint64_t count_under_way(const std::vector<checkers::Served>& all, Time at, Duration longer_than) {
+  return static_cast<std::uint64_t>(std::count_if(
+      all.begin(), all.end(), [&](const checkers::Served& s) { return !s.answered && at - s.asked > longer_than; }));
+}
+
+/// The share of requests that may fail without breaking the objective. For a downtime, any failure may matter.
+std::uint64_t tolerated_ppb(const Objective& objective) {
+  if (objective.measure.kind == Measure::Kind::latency) return Ratio::kOne - objective.measure.share.ppb;
+  const std::optional<Amount>& most = objective.range.at_most;
+  if (objective.measure.kind != Measure::Kind::errors) return 0;
+  return most ? static_cast<std::uint64_t>(most->number) : Ratio::kOne;
+}
+
 class ObjectiveWatch {
  public:
   ObjectiveWatch(Objective objective, const std::vector<HostSpec>& hosts);
@@ -114,6 +127,8 @@ class ObjectiveWatch {
   Time until_{};  ///< the gap that is open will be too long after this
   bool judged_ = false;
   std::uint64_t long_polls_ = 0;  ///< Clients whose one request may rightly wait for ever.
+  std::uint64_t abandoned_ = 0;   ///< Requests that hung when their client went, and that the log has forgotten since.
+  checkers::ClientKinds kinds_;
   std::optional<UnjudgedObjective> unjudged_;
 };
 
@@ -122,16 +137,25 @@ ObjectiveWatch::ObjectiveWatch(Objective objective, const std::vector<HostSpec>&
       name_(std::make_shared<const Name>(objective_->claim)) {
   const Measure& m = objective_->measure;
   if (!is_service(m)) return;
-  const checkers::ClientKinds kinds = checkers::client_kinds(hosts);
-  service_ = log_for(m, kinds);
-  for (std::size_t i = 0; i < kinds->size(); ++i)
-    if (const Exchange* exchange = (*kinds)[i].exchange; exchange && exchange->may_wait)
+  kinds_ = checkers::client_kinds(hosts);
+  service_ = log_for(m, kinds_);
+  for (std::size_t i = 0; i < kinds_->size(); ++i)
+    if (const Exchange* exchange = (*kinds_)[i].exchange; exchange && exchange->may_wait)
       long_polls_ += m.node == kNobody || m.node == node_id(i);
 }
 
 void ObjectiveWatch::hear(const Record& r, Outcome ended) {
   const Measure& m = objective_->measure;
-  if (!judged_ && (m.node == kNobody || r.node == m.node)) service_->take(r, ended);
+  if (judged_ || (m.node != kNobody && r.node != m.node)) return;
+  const bool leaves = r.kind == RecordKind::crashed || r.kind == RecordKind::removed;
+  const checkers::ClientKind* client =
+      leaves && index_of(r.node) < kinds_->size() ? &(*kinds_)[index_of(r.node)] : nullptr;
+  if (!client || client->role == 0 || (client->exchange && client->exchange->may_wait) || r.time < m.from)
+    return service_->take(r, ended);
+  const std::vector<checkers::Served> before = service_->all();
+  const Duration age = hanging_age(before);
+  service_->take(r, ended);
+  abandoned_ += count_under_way(before, r.time, age) - count_under_way(service_->all(), r.time, age);
 }
 
 /// No gap can have become too long since it was looked at last, unless so much time has passed as was left then.
@@ -163,28 +187,32 @@ void ObjectiveWatch::close_window(Time now, std::vector<Finding>& findings) {
   const Time end = std::min(now, *m.to);
   const std::vector<checkers::Served> all = service_->all();
   if (m.from > end || all.empty()) {
-    unjudged_ = {name_->text, 0};
+    unjudged_ = {name_->text, abandoned_};
     return;
   }
   const std::size_t earlier = findings.size();
   judge_service(now, findings);
-  if (findings.size() > earlier || m.kind == Measure::Kind::gap || m.kind == Measure::Kind::unserved) return;
-  const auto under_way = [&](Duration longer_than) {
-    return static_cast<std::uint64_t>(std::count_if(
-        all.begin(), all.end(), [&](const checkers::Served& s) { return !s.answered && end - s.asked > longer_than; }));
-  };
-  if (const std::uint64_t open = under_way(Duration{-1}); open == all.size()) {
-    unjudged_ = {name_->text, open};
+  if (findings.size() > earlier) return;
+  const bool is_about_gaps = m.kind == Measure::Kind::gap || m.kind == Measure::Kind::unserved;
+  const std::uint64_t open = count_under_way(all, end, Duration{-1});
+  if (open == all.size() && (!is_about_gaps || open > long_polls_)) {
+    unjudged_ = {name_->text, open + abandoned_};
     return;
   }
-  // judge_service has counted the overdue requests of a latency.
-  if (m.kind == Measure::Kind::latency) return;
+  if (is_about_gaps) return;
   Measure strict = m;
-  strict.limit = std::min(m.limit, hanging_age(all));
-  const std::uint64_t hanging = under_way(strict.limit);
-  const auto if_they_fail = read_service(*service_, strict, now);
-  if (hanging > long_polls_ && if_they_fail && !contains(objective_->range, *if_they_fail))
-    unjudged_ = {name_->text, hanging};
+  strict.limit = m.kind == Measure::Kind::latency ? hanging_age(all) : std::min(m.limit, hanging_age(all));
+  const std::uint64_t hanging = count_under_way(all, end, strict.limit);
+  const auto are_too_many = [&](std::uint64_t failures) {
+    return failures * Ratio::kOne > (all.size() + abandoned_) * tolerated_ppb(*objective_);
+  };
+  const auto would_break = [&] {
+    if (m.kind == Measure::Kind::latency) return are_too_many(hanging - long_polls_ + abandoned_);
+    const auto if_they_fail = read_service(*service_, strict, now);
+    return if_they_fail && !contains(objective_->range, *if_they_fail);
+  };
+  if ((hanging > long_polls_ && would_break()) || are_too_many(abandoned_))
+    unjudged_ = {name_->text, hanging + abandoned_};
 }
 
 void ObjectiveWatch::judge(const World& world, std::vector<Finding>& findings) {

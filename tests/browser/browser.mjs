@@ -159,8 +159,8 @@ export async function open(t, options = {}) {
   page.on("pageerror", (error) => errors.push(String(error)));
   page.on("requestfailed", (request) => {
     const why = request.failure()?.errorText;
-    // A test may leave a page while that fetches scenarios, or the workbench, in the background.
-    if (why !== "net::ERR_ABORTED" || !/\/(scenarios\/|netsplit\.wasm)/.test(request.url())) errors.push(`${request.url()}: ${why}`);
+    // A test may leave a page while that fetches scenarios or the workbench in the background, and the page ends a worker at any time.
+    if (why !== "net::ERR_ABORTED" || !/\/(scenarios\/|netsplit\.wasm|netsplit-worker\.js)/.test(request.url())) errors.push(`${request.url()}: ${why}`);
   });
   if (options.reader) t.after(() => context.close());
   if (!options.reader && options.card !== false) for (const script of [pretendGraphicsCard, paintForNobody]) await page.addInitScript(script);

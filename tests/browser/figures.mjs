@@ -495,7 +495,7 @@ const figures = {
 
   // Painted by the processor, as in `services`. Each lesson's last step plays from its start, at the step's speed.
   async course() {
-    await withPage({ flags: ["--disable-gpu-compositing"], scale: 1, query: "scenario=tour/one_server" }, async (page) => {
+    await withPage({ flags: ["--disable-gpu-compositing"], scale: 1, query: "scenario=tour/one_server", workbench: true }, async (page) => {
       const clock = await scriptClock(page);
       for (let name = "tour/one_server"; /^(tour|course|on_call)\//.test(name);) {
         const { steps, next } = JSON.parse(readFileSync(join(root, "scenarios", `${name}.json`), "utf8")).lesson;

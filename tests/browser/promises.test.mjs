@@ -236,7 +236,9 @@ async function showsAsStored(page, look, stored) {
 
 const numberIn = (text, pattern) => Number(pattern.exec(text)?.[1] ?? 0);
 const panelText = (page) => page.locator("#lesson").textContent();
-const openNamed = (page, name) => page.evaluate((place) => netsplitPage.call("netsplit_named", place), name);
+const openNamed = (page, name) => page.evaluate((place) => new Promise((done) => {
+  netsplitPage.withScenario(place, () => done(netsplitPage.call("netsplit_named", place)));
+}), name);
 const learn = (page, action) => page.evaluate((id) => netsplitPage.call("netsplit_learn", id, ""), action);
 const answersOf = async (page) => (await probe(page, "host")).answers.map(({ step, right }) => ({ step, right }));
 

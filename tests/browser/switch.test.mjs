@@ -63,7 +63,7 @@ async function learnInPlayer(page, base) {
     await settle(page);
   }
   const untouched = await until(page, (s) => !s.seeking && s.time_ns === 12e9, "the goal's moment");
-  await ask(page, "crash.db2");
+  await ask(page, "crash.db3");
   await until(page, (s) => s.commands === untouched.commands + 1, "the crash");
   await page.evaluate(() => netsplitPage.call("netsplit_play", 0));
   const before = await work(page);

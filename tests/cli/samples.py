@@ -59,6 +59,7 @@ EXPRESSIONS = [
     'label_replace(mysql_up, "dsn", "app:walnutReplacement@tcp(db:3306)/", "", "") == 0',
     'label_replace(mysql_up, "token", "walnutDestination", "api_key", "walnutSource|") == 0',
     'absent(mysql_up{dsn=~"(a|app:walnut(Pattern)@db)", "api.key"=`walnutQuotedName`})',
+    'probe_success{instance="example.org/status?key=walnutKey", hook=~".*/hooks/walnutWebhook12345678901234"} == 0',
     'absent(up{command="desk --password walnutFlag", body=`{"password":"walnutJson"}`, header="Bearer walnutHeader"})',
 ]
 RULE_LABELS = {"ROUTING_KEY": "walnutLabel", "db": "app:walnutLabelDsn@db", "authorization": "Bearer walnutBearer",
@@ -119,7 +120,8 @@ metadata: {name: hazel}
 spec:
   hosts: [desk]
   http:
-  - match: [{headers: {x-api-key: {exact: walnutMatch}}, queryParams: {token: {exact: walnutParameter}}}]
+  - match: [{headers: {x-api-key: {exact: walnutMatch}, x-debug: {exact: Bearer walnutBearer}, x-db: {exact: "a:walnutLogin@db"}},
+             queryParams: {token: {exact: walnutParameter}}}]
     route: [{destination: {host: desk}}]
   - name: "hazel_"
     headers: {request: {set: {authorization: walnutSet}}}

@@ -22,6 +22,9 @@ says out "No fault had time to act"
 status 0 "$NETSPLIT" sweep "$work/previews.yaml" --seeds 1..2 --set '/faults/-={"at": "9s", "do": "crash", "node": "web"}'
 says out "No fault had time to act"
 
+status 0 "$NETSPLIT" capacity "$work/previews.yaml" --events 0 --set "$late"
+says out "not in their own windows"
+
 # The estimate's first sample is at the scenario's own load.
 status 0 "$NETSPLIT" capacity "$work/previews.yaml" --events 0
 says out "4 requests/s are within it"

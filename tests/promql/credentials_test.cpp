@@ -44,6 +44,16 @@ TEST_CASE("A label is secret by its name or by a generated value", "[promql]") {
   CHECK_FALSE(is_secret_label("service", "paymentgatewayv2"));
 }
 
+TEST_CASE("An address without a scheme loses its parameters' values and its keys", "[promql]") {
+  CHECK(query_without_secrets("up{a='api.example.org/v1/status?key=walnut&sig=a1'}") ==
+        "up{a='api.example.org/v1/status?key=redacted&sig=redacted'}");
+  CHECK(query_without_secrets("up{a=~'.*example.org/services/T0/Xk3j4h5g6f7d8s9a0Qwertyu'}") ==
+        "up{a=~'.*example.org/services/T0/redacted'}");
+  for (const char* query : {"up{image='ghcr.io/organisation/ingress-controller'}",
+                            "up{mountpoint=~'/var/lib/(docker|kubelet)/?.*'}", "up{path='/api/v1/namespaces/:name'}"})
+    CHECK(query_without_secrets(query) == query);
+}
+
 TEST_CASE("A value that a flag, a key or a header calls a secret leaves a query", "[promql]") {
   CHECK(query_without_secrets("up{a='run --password wal:nut --port 1'}") == "up{a='run --password redacted --port 1'}");
   CHECK(query_without_secrets(R"(up{a='{"password":"wal nut","b":"c"}'})") ==

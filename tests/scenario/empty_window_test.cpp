@@ -59,4 +59,19 @@ TEST_CASE("an objective is not met while so many requests hang that their failur
   CHECK(status_of("errors", R"("to": "3s")", R"("at_most": "0 %")", "", "30s") == Status::holds);
 }
 
+TEST_CASE("hanging requests count although their client crashes, or their limit lies beyond the run", "[objective]") {
+  const std::string pause = R"({"at": "2s", "do": "pause", "node": "web"})";
+  const std::string crash = R"({"at": "3s", "do": "crash", "node": "users"})";
+  for (const std::string_view measure : {"errors", "latency", "downtime"}) {
+    INFO(measure);
+    const std::string_view limit = measure == "errors" ? R"("at_most": "1 %")" : R"("at_most": "500ms")";
+    CHECK(status_of(measure, "", limit, pause + ',' + crash, "30s") == Status::unknown);
+    CHECK(status_of(measure, "", limit, crash, "30s") == Status::holds);
+  }
+  CHECK(status_of("errors", "", R"("at_most": "90 %")", pause + ',' + crash, "30s") == Status::holds);
+  CHECK(status_of("latency", "", R"("at_most": "20s")", pause, "30s") == Status::unknown);
+  CHECK(status_of("gap", "", R"("at_most": "20s")", R"({"at": "0s", "do": "pause", "node": "web"})", "30s") ==
+        Status::unknown);
+}
+
 }  // namespace netsplit::empty_window_test

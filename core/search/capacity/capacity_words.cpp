@@ -161,6 +161,11 @@ std::string capacity_text(const Scenario& scenario, const Capacity& capacity) {
   text += capacity.objectives.empty()
               ? "  You set no objective for errors or latency, so a load passes unless the run is degraded or down.\n"
               : fmt::format("  Objectives: {}.\n", one_line(fmt::to_string(fmt::join(capacity.objectives, ", ")), 300));
+  const auto has_own_window = [&](const Objective& objective) {
+    return objective.measure.from > Time{} || objective.measure.to.value_or(scenario.until) < scenario.until;
+  };
+  if (const auto judged = load_objectives(scenario); std::any_of(judged.begin(), judged.end(), has_own_window))
+    text += "  They were judged at a steady load, not in their own windows. For those, use netsplit run.\n";
   text += bottleneck_lines(scenario, capacity);
   for (const Limit& limit : capacity.outages) text += outage_lines(scenario, capacity, limit);
   return text + cost_lines(capacity);
