@@ -56,7 +56,10 @@ async function learnInPlayer(page, base) {
   await page.getByRole("link", { name: "Take the lesson" }).first().click();
   await ready(page);
   assert.equal((await state(page)).scenario, "tour/one_server");
-  await page.evaluate((name) => netsplitPage.withScenario(name, () => netsplitPage.call("netsplit_named", name)), lesson);
+  await page.evaluate((name) => netsplitPage.withScenario(name, () => {
+    netsplitPage.call("netsplit_named", name);
+    netsplitPage.call("netsplit_learn", "go.0", "");
+  }), lesson);
   await until(page, (s) => s.scenario === lesson, "the second lesson");
   for (const action of ["go.1", "choose.0", "go.3"]) {
     await learn(page, action);

@@ -61,7 +61,7 @@ async function waiting(t, query = "") {
 }
 
 test("web/play shows its progress and the guides, then a lesson at the same address, and then the workbench", async (t) => {
-  const { page, child, closed, says, end } = await waiting(t, "?scenario=raft/leader_crash");
+  const { page, child, closed, says, end } = await waiting(t, "?scenario=tour/consensus");
   const [guide] = await Promise.all([page.waitForEvent("popup"), page.getByRole("link", { name: "The drill in CI" }).click()]);
   await guide.getByRole("heading", { name: "The drill in CI" }).waitFor();
   await guide.close();
@@ -70,7 +70,7 @@ test("web/play shows its progress and the guides, then a lesson at the same addr
   await says("the first lessons are ready after ");
   await page.locator("#canvas").waitFor({ state: "attached" });
   await ready(page);
-  assert.equal(await page.evaluate(() => netsplitPage.probe("state").scenario), "raft/leader_crash");
+  assert.equal(await page.evaluate(() => netsplitPage.probe("state").scenario), "tour/consensus");
   await page.evaluate(() => netsplitPage.needWorkbench());
   await page.locator("#switching").getByText("still being built").waitFor();
   end("page", 0);
