@@ -155,3 +155,15 @@ test("a scenario that cannot be fetched opens in the workbench", async (t) => {
   await ready(page);
   assert.deepEqual([await programOf(page), (await state(page)).scenario], ["netsplit", lesson]);
 });
+
+test("Back and Forward lead to the step of a lesson that was left, without the workbench", async (t) => {
+  const { page } = await open(t, { start: true, reduced: true });
+  await click(page, "gallery.tour");
+  await click(page, "lesson.next");
+  await until(page, (s) => s.reading && s.step === 1, "the second step");
+  await page.goBack();
+  await widget(page, "gallery.tour");
+  await page.goForward();
+  await until(page, (s) => s.reading && s.step === 1 && s.scenario === "tour/one_server", "the second step again");
+  assert.equal(await programOf(page), "player");
+});

@@ -28,9 +28,7 @@ bool Controls::handle_run(const Request& asked) {
 bool Controls::handle_screen(const Request& asked) {
   using namespace request;
   if (const auto sheet = sheet_asked_for(asked)) {
-    // Outside embeds, the palette lists all that the workbench can do.
-    const bool has_palette = session_.is_workbench || session_.options.embed;
-    if (!Sheets::draws(*sheet) || (sheet == Sheet::palette && !has_palette)) return false;
+    if (!Sheets::draws(*sheet)) return false;
     session_.sheets.show(*sheet);
     return true;
   }

@@ -78,7 +78,7 @@ std::string App::probe(std::string_view what) const {
   const Notice* notice = session_.notifier.notice();
   return fmt::format(
       R"({{"scenario":{},"hash":"{}","records_hash":"{}","time_ns":{},"furthest_ns":{},"steps":{},"frames":{},"playing":{},"seeking":{},"resting":{},"live":{},)"
-      R"("finished":{},"commands":{},"branches":{},"in_flight":{},"stopped":{},"thinned":{},"selection":{},"verdict":{},"notice":{},"hint":{},"dark":{},"speed":{},"sheet":{},"making":{},"beside":{},"reading":{},"drawing":{}}})",
+      R"("finished":{},"commands":{},"branches":{},"in_flight":{},"stopped":{},"thinned":{},"selection":{},"verdict":{},"notice":{},"hint":{},"dark":{},"speed":{},"sheet":{},"making":{},"beside":{},"reading":{},"step":{},"drawing":{}}})",
       quoted_json(session_.run.scenario().name), format_hash(t.hash()), format_hash(t.world().records_hash()),
       t.world().now().count(), t.furthest().count(), t.world().steps(), drawn_, session_.run.playback().playing(),
       session_.run.seeking(), !wants_frame(session_.now), t.at_live_edge(), t.finished(), t.commands().size(),
@@ -90,7 +90,7 @@ std::string App::probe(std::string_view what) const {
       session_.run.playback().speed(), static_cast<int>(session_.sheets.shown()),
       session_.futures.progress().has_value(),
       quoted_json(session_.futures.beside() ? session_.futures.beside()->words : ""), session_.tutor.lesson().active(),
-      session_.screen.is_drawing());
+      session_.tutor.lesson().progress().step, session_.screen.is_drawing());
 }
 
 }  // namespace netsplit

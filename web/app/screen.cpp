@@ -218,7 +218,9 @@ Screen::State Screen::state(const Playback& playback) const {
           .view_of_step = view_of_step_,
           .step_view = std::string(step_view_),
           .step_view_in_front = step_view_in_front_,
-          .step_chose_tab = step_chose_tab_};
+          .step_chose_tab = step_chose_tab_,
+          .lesson = lesson_.state(),
+          .knobs = inspector_.knobs().state()};
 }
 
 void Screen::restore(const State& state, Playback& playback) {
@@ -232,6 +234,8 @@ void Screen::restore(const State& state, Playback& playback) {
   offers_parts_ = state.offers_parts;
   step_view_in_front_ = state.step_view_in_front;
   step_chose_tab_ = state.step_chose_tab;
+  lesson_.restore(state.lesson);
+  inspector_.knobs().restore(state.knobs);
 }
 
 std::vector<std::string> Screen::picture_in_words() const {

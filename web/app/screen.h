@@ -98,6 +98,8 @@ class Screen final : public LessonScreen {
     std::string step_view;
     bool step_view_in_front = false;
     bool step_chose_tab = false;
+    LessonPanel::State lesson;
+    KnobPanel::State knobs;
   };
   State state(const Playback& playback) const;
   void restore(const State& state, Playback& playback);

@@ -1,9 +1,21 @@
 #include "web/app/screen_tools.h"
 
+#include <algorithm>
+
 #include "web/base/words.h"
 #include "web/model/view_ids.h"
 
 namespace netsplit {
+
+namespace {
+
+/// A request that has not been handled yet may change the screen, as when a scenario has just opened and its lesson is about to begin.
+void ask_for_workbench(Platform& platform, const PanelContext& context) {
+  const auto only_needs_frames = [](const Request& asked) { return is_one_of<request::Work>(asked); };
+  if (std::all_of(context.requests.begin(), context.requests.end(), only_needs_frames)) platform.need_workbench();
+}
+
+}  // namespace
 
 std::vector<ViewName> view_names() {
   return {{"events", tr("Events")},        {kMeshView, tr("Mesh")},           {kAwsView, "AWS"},
@@ -13,8 +25,13 @@ std::vector<ViewName> view_names() {
           {"faults", tr("Faults")},        {kConsoleView, "kubectl"},         {kLabView, tr("Side by side")}};
 }
 
+PartsPicture* ScreenTools::parts_for(const PanelContext& context) {
+  ask_for_workbench(platform_, context);
+  return nullptr;
+}
+
 void AbsentView::draw(const PanelContext& context) {
-  platform_.need_workbench();
+  ask_for_workbench(platform_, context);
   paragraph(context.ui, context.fonts().regular14, context.colours().muted,
             tr("This view opens as soon as it has been loaded."));
 }

@@ -47,10 +47,7 @@ class ScreenTools {
   virtual bool holds_aws_files() const { return false; }
 
   /// The picture of boxes, if it can show this run; else null.
-  virtual PartsPicture* parts_for(const PanelContext& /*context*/) {
-    platform_.need_workbench();
-    return nullptr;
-  }
+  virtual PartsPicture* parts_for(const PanelContext& context);
   virtual bool is_drawing() const { return false; }
   /// The strip above a drawing. `view`: the id of the one that is shown; may be empty. Returns the strip in words.
   virtual std::string draw_strip(const PanelContext& /*context*/, Rect /*rect*/, std::string_view /*view*/) {

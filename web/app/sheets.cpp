@@ -38,12 +38,15 @@ bool Sheets::draws(Sheet sheet) {
 void Sheets::restore(const State& state) {
   show(state.shown);
   if (shown_ == Sheet::gallery) gallery_.go_to(state.place_in_gallery);
+  palette_.type(state.typed_in_palette);
 }
 
 void Sheets::show(Sheet sheet) {
   shown_ = sheet;
   if (sheet == Sheet::gallery || (sheet == Sheet::palette && !options_.embed)) open_gallery();
   if (sheet == Sheet::palette) {
+    // Outside embeds it lists all that the workbench can do. The player takes the typing until that has come.
+    if (!options_.embed) platform_.need_workbench();
     if (!options_.embed) gallery_.refresh();
     palette_.begin();
   }

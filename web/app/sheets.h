@@ -44,8 +44,11 @@ class Sheets {
   struct State {
     Sheet shown = Sheet::none;
     std::string place_in_gallery;
+    std::string typed_in_palette;
   };
-  State state() const { return {shown_, shown_ == Sheet::gallery ? gallery_.place() : std::string()}; }
+  State state() const {
+    return {shown_, shown_ == Sheet::gallery ? gallery_.place() : std::string(), palette_.typed()};
+  }
   void restore(const State& state);
 
  private:

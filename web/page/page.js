@@ -419,7 +419,8 @@
   // Following a link of the plain page would start the download again. So only the address changes, which main() reads.
   function chooseLesson(/** @type {MouseEvent} */ event) {
     const link = /** @type {HTMLElement} */ (event.target).closest("a");
-    if (!link || hasStarted || location.protocol === "file:" || event.ctrlKey || event.metaKey || event.shiftKey) return;
+    // While web/play builds, the program that is awaited may be far off, whereas the player is there.
+    if (!link || hasStarted || loader.isBuilding || location.protocol === "file:" || event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
     const query = new URLSearchParams(location.search);
     query.delete("scenario");

@@ -22,9 +22,12 @@
     return location.pathname + (fields.length ? "?" + fields.join("&") : "");
   }
   function leave(drawing = false) {
-    // Only the workbench opens a link. A lesson keeps its own step, so in a player the link matters only if it has commands.
-    const run = netsplitPage.program === "netsplit" || (netsplitPage.isRunning() && netsplitPage.probe("state").commands > 0) ? netsplitPage.run : "";
-    left.set(entry, { run, moment: (netsplitPage.scene?.time_ns ?? 0) / 1e6, drawing, version: netsplitPage.openOwn.version() });
+    const { commands, reading, step } = netsplitPage.isRunning() ? netsplitPage.probe("state") : { commands: 0, reading: false, step: 0 };
+    // A lesson comes back at its step, unless the reader has changed its run. Only the workbench opens a link.
+    const isAtStep = reading && commands === 0;
+    const run = !isAtStep && (netsplitPage.program === "netsplit" || commands > 0) ? netsplitPage.run : "";
+    const moment = (netsplitPage.scene?.time_ns ?? 0) / 1e6;
+    left.set(entry, { run, step: isAtStep ? step : null, moment, drawing, version: netsplitPage.openOwn.version() });
   }
   function stepTo(/** @type {string} */ address) {
     entry = ++last;
@@ -113,10 +116,11 @@
     const before = left.get(entry);
     if (!named()) {
       call("netsplit_start");
-    } else if (call("netsplit_named", named()) && before?.run) {
-      if (!netsplitPage.openOwn.isNewerThan(before.version)) call("netsplit_hash", before.run);
-      call("netsplit_seek", before.moment);
-      if (before.drawing) netsplitPage.ask("draw.begin");
+    } else if (call("netsplit_named", named()) && before) {
+      if (before.step !== null) call("netsplit_learn", `go.${before.step}`, "");
+      if (before.run && !netsplitPage.openOwn.isNewerThan(before.version)) call("netsplit_hash", before.run);
+      if (before.run) call("netsplit_seek", before.moment);
+      if (before.run && before.drawing) netsplitPage.ask("draw.begin");
     }
     led = false;
   }

@@ -119,6 +119,30 @@ TEST_CASE("A figure keeps its moves and its moment, and what was asked for is do
   for (const char* field : {"records_hash", "time_ns", "commands"}) CHECK(workbench.state(field) == expected.at(field));
 }
 
+TEST_CASE("What is typed into the palette while the workbench loads stays there, and does nothing to the run",
+          "[hand_over]") {
+  std::string handed_over;
+  {
+    PlayerDesk player;
+    player.app->open({.scenario = "tour/consensus", .step = 1});
+    settle(player);
+    player.app->ask("select.db2");
+    player.press({ImGuiKey_ModCtrl, ImGuiKey_K});
+    player.rest();
+    player.type("crash db3");
+    REQUIRE(player.page.needs_workbench);
+    CHECK(player.state("commands") == "0");
+    handed_over = player.app->hand_over();
+  }
+  Desk workbench;
+  REQUIRE(workbench.app->take_over(handed_over));
+  workbench.rest();
+  workbench.press(ImGuiKey_Enter);
+  settle(workbench);
+  CHECK(workbench.state("commands") == "1");
+  CHECK(workbench.standing("db3") != workbench.standing("db2"));
+}
+
 TEST_CASE("Leaving a lesson opens the workbench at the same moment, with the lesson's picture", "[hand_over]") {
   std::string handed_over;
   std::string moment;

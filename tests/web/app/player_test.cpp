@@ -24,6 +24,14 @@ TEST_CASE("The player shows home, a lesson to its end and a figure without the w
   CHECK_FALSE(desk.page.needs_workbench);
 }
 
+TEST_CASE("A scenario whose lesson begins in the next frame needs no workbench", "[player]") {
+  PlayerDesk desk;
+  desk.app->open_named("tour/one_server");
+  desk.app->learn("go.0", {});
+  desk.rest();
+  CHECK_FALSE(desk.page.needs_workbench);
+}
+
 TEST_CASE("The player asks for the workbench for each tool, and its run stays", "[player]") {
   for (const char* action : {"export", "source", "write_code", "homework", "sweep.begin", "draw.begin", "view.plots"}) {
     INFO(action);

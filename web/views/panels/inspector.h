@@ -14,6 +14,8 @@ class Inspector {
  public:
   /// Draws into the current pane.
   void draw(const PanelContext& context);
+  KnobPanel& knobs() { return knobs_; }
+  const KnobPanel& knobs() const { return knobs_; }
 
  private:
   void draw_overview(const PanelContext& context);

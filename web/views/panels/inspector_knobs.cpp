@@ -111,6 +111,12 @@ int step_typed(ImGuiInputTextCallbackData* data) {
 /// Clears the requested value once its run is ready or has failed.
 void KnobPanel::follow(const PanelContext& context) {
   if (!context.futures.progress() && !dragging_) wanted_.reset();
+  if (reopened_.empty()) return;
+  for (const KnobGroup& group : context.futures.knobs())
+    for (const Knob& knob : group.knobs)
+      if (knob.path == reopened_ && knob.path != open_ && knob.kind != Knob::Kind::flag) open(context, knob);
+  reopened_.clear();
+  typing_ = false;
 }
 
 void KnobPanel::draw_node(const PanelContext& context, NodeId id) {

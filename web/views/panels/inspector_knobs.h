@@ -23,6 +23,17 @@ class KnobPanel {
   /// Only some of a node's settings. Returns how many it has drawn.
   std::size_t draw_chosen(const PanelContext& context, NodeId id, const ChooseKnobs& choose);
 
+  /// The fields are the members of the same names.
+  struct State {
+    std::string whole;
+    std::string open;
+  };
+  State state() const { return {whole_, open_}; }
+  void restore(const State& state) {
+    whole_ = state.whole;
+    reopened_ = state.open;
+  }
+
  private:
   void follow(const PanelContext& context);
   void draw_group(const PanelContext& context, const KnobGroup& group);
@@ -42,6 +53,7 @@ class KnobPanel {
   std::string whole_;  ///< the group of which every setting is shown, by its title
 
   std::string open_;        ///< the path of the one whose slider is open
+  std::string reopened_;    ///< the same, until it is drawn again after a restore
   std::uint64_t hold_ = 0;  ///< changes each time a slider is opened
   std::vector<std::int64_t> stops_;
   std::optional<std::int64_t> wanted_;  ///< asked for, though the run on the screen may still have another value

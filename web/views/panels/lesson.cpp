@@ -144,7 +144,8 @@ void LessonPanel::draw(const PanelContext& context, const OtherPicture& other) {
   shown_ = step;
   scenario_ = context.scenario.name;
   if (another) {
-    typed_.clear();
+    typed_ = restored_ ? restored_->typed : std::string();
+    if (restored_) details_ = restored_->details;
     has_figure_ = guide.at_verdict() && figure_of(context.scenario);
   }
   const bool one_row = context.phone && ImGui::GetContentRegionAvail().x >= kLeastForOneRow;
@@ -162,6 +163,7 @@ void LessonPanel::draw(const PanelContext& context, const OtherPicture& other) {
   constexpr int kFramesToSettle = 5;
   frames_to_settle_ = height_ != before || another ? kFramesToSettle : std::max(0, frames_to_settle_ - 1);
   if (frames_to_settle_ > 0) context.ask(request::Work{});
+  if (frames_to_settle_ == 0) restored_.reset();
   context.ui.log.add("lesson.page", min, {min.x + room.x, min.y + room.y});
   if (!guide.is_offered()) return;
   ImGui::SetCursorScreenPos({min.x, min.y + room.y + spacing});
@@ -174,6 +176,8 @@ float LessonPanel::draw_page(const PanelContext& context, float room, bool anoth
   constexpr float kOutcomeFromTop = 0.05f;
   const LessonGuide& guide = context.lesson;
   begin_scrolling(context, "step", room, another);
+  scroll_ = ImGui::GetScrollY();
+  if (restored_) ImGui::SetScrollY(restored_->scroll);
   // The scroll bar that appears with the outcome makes the text longer, so one frame's scrolling would fall short.
   constexpr int kFramesToScroll = 4;
   const Theme theme = reading_theme(context.ui.theme);

@@ -1,5 +1,7 @@
 #pragma once
+#include <optional>
 #include <string>
+#include <utility>
 
 #include "web/views/common/panel.h"
 
@@ -20,6 +22,16 @@ class LessonPanel {
   float height() const { return height_; }
   /// The same without what an answer has added since the step was entered.
   float height_before_answer() const { return height_before_answer_; }
+
+  /// What the reader has done in the panel itself.
+  struct State {
+    float scroll = 0;
+    std::string typed;
+    bool details = false;
+  };
+  State state() const { return {scroll_, typed_, details_}; }
+  /// For the step that is drawn next.
+  void restore(State state) { restored_ = std::move(state); }
 
  private:
   /// What the step has told the reader so far. A change is brought into sight.
@@ -44,6 +56,8 @@ class LessonPanel {
   int frames_to_settle_ = 0;
   int frames_to_scroll_ = 0;  ///< in which the outcome is still brought into sight
   std::string typed_;
+  float scroll_ = 0;
+  std::optional<State> restored_;  ///< until the text has its height again
   float height_ = 0;
   float height_before_answer_ = 0;
 };

@@ -1,6 +1,7 @@
 #pragma once
 #include <span>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "web/model/actions/action_search.h"
@@ -14,6 +15,8 @@ class PalettePanel {
  public:
   /// With nothing typed and the first line chosen.
   void begin() { *this = PalettePanel(true); }
+  const std::string& typed() const { return typed_; }
+  void type(std::string text) { typed_ = std::move(text); }
   /// Clears `open` when it is closed, or something was chosen.
   void draw(const PanelContext& context, std::span<const Action> actions, std::span<const GalleryEntry> scenarios,
             bool& open);
