@@ -160,7 +160,7 @@ export async function open(t, options = {}) {
   page.on("requestfailed", (request) => {
     const why = request.failure()?.errorText;
     // A test may leave a page while that fetches scenarios or the workbench in the background, and the page ends a worker at any time.
-    if (why !== "net::ERR_ABORTED" || !/\/(scenarios\/|netsplit\.wasm|netsplit-worker\.js)/.test(request.url())) errors.push(`${request.url()}: ${why}`);
+    if (why !== "net::ERR_ABORTED" || !/\/(scenarios\/|netsplit(-worker)?\.(js|wasm))/.test(request.url())) errors.push(`${request.url()}: ${why}`);
   });
   if (options.reader) t.after(() => context.close());
   if (!options.reader && options.card !== false) for (const script of [pretendGraphicsCard, paintForNobody]) await page.addInitScript(script);
