@@ -82,11 +82,11 @@ test("a program that is missing or cut off is reported, and one with the wrong m
   const { page, base } = await open(t, { address: false });
   const visit = async (answer) => {
     await page.route("**/player.wasm*", (route) => route.fulfill(answer), { times: 1 });
-    await page.goto(base + "?scenario=raft/steady_state");
+    await page.goto(base + "?scenario=tour/one_server");
     await ready(page);
   };
   await assert.rejects(visit({ status: 503 }), /could not start: player.wasm: status 503/);
   await assert.rejects(visit({ contentType: "application/wasm", body: program.subarray(0, 1000) }), /could not start: WebAssembly/);
   await visit({ contentType: "application/octet-stream", body: program });
-  assert.equal((await state(page)).scenario, "raft/steady_state");
+  assert.equal((await state(page)).scenario, "tour/one_server");
 });

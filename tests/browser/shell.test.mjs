@@ -12,6 +12,7 @@ const standIn = `
     const decode = (at) => { const end = module.HEAPU8.indexOf(0, at); return new TextDecoder().decode(module.HEAPU8.slice(at, end)); };
     window.calls = []; window.held = 0; window.program = module;
     module.HEAPU8 = new Uint8Array(1 << 20);
+    module.UTF8ToString = (at) => (at ? decode(at) : "");
     module._malloc = (size) => { const at = next; next += size; window.held++; return at; };
     module._free = () => { window.held--; };
     module._netsplit_file = (name, data, length) => calls.push(["file", decode(name), Array.from(module.HEAPU8.slice(data, data + length))]);

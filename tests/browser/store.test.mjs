@@ -13,7 +13,10 @@ const shelf = (page) => page.getByRole("dialog", { name: "My scenarios" });
 // While `silenced`, a tab hears nothing of the others. `writes` lists what it has stored.
 function instrument() {
   window.writes = [];
-  addEventListener("storage", (event) => window.silenced && event.stopImmediatePropagation());
+  addEventListener("storage", (event) => {
+    if (event.key === "marker") window.marker = event.newValue;
+    if (window.silenced) event.stopImmediatePropagation();
+  });
   window.BroadcastChannel = class extends BroadcastChannel {
     constructor(name) {
       super(name);
@@ -29,6 +32,14 @@ function instrument() {
   }
 }
 const silence = (pages, on) => Promise.all(pages.map((page) => page.evaluate((now) => window.silenced = now, on)));
+
+/** Storage events come in order, so a tab that has got a new marker has got all earlier writes. */
+async function deliverWrites(pages) {
+  for (const page of pages) {
+    const marker = await page.evaluate(() => localStorage.marker = `${Number(localStorage.marker ?? 0) + 1}`);
+    await pages.find((other) => other !== page).waitForFunction((sent) => window.marker === sent, marker, { polling: 10 });
+  }
+}
 
 const storedScenarios = (page) => page.evaluate(() => new Promise((done) => {
   const opening = indexedDB.open("netsplit");
@@ -175,8 +186,11 @@ async function editAtRandom(pages, seed, steps, { edit, reopen = () => {}, silen
     const chosen = isRace ? pages : [pages[random(2)]];
     const run = (page) => edit(page, `w${step}${"ab"[pages.indexOf(page)]}`, randomOf(seed + step * 2 + pages.indexOf(page)));
     await silence(pages, isSilent);
-    if (isSilent && !silencesRaces) for (const page of chosen) results.push(await run(page));
-    else results.push(...await Promise.all(chosen.map(run)));
+    for (const together of isSilent && !silencesRaces ? chosen.map((page) => [page]) : [chosen]) {
+      results.push(...await Promise.all(together.map(run)));
+      // Silence that began now would swallow the only events that show crossed writes.
+      if (!silencesRaces) await deliverWrites(pages);
+    }
     if (random(6) > 0) continue;
     await chosen[0].reload();
     await ready(chosen[0]);
