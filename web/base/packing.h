@@ -71,6 +71,9 @@ class PackingWalk {
   }
 
  private:
+  friend Codec;
+  PackingWalk() = default;
+
   Codec& codec() { return static_cast<Codec&>(*this); }
   template <class Kind, class Variant>
   void walk_alternative(Variant& variant) {

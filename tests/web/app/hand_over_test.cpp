@@ -1,9 +1,9 @@
 // The workbench goes on exactly where the player was.
 #include <map>
-#include <random>
 #include <string>
 #include <vector>
 
+#include "core/base/rng.h"
 #include "core/scenario/listing.h"
 #include "scenarios_embedded.h"
 #include "tests/sample.h"
@@ -29,14 +29,14 @@ void settle(PlayerDesk& desk) {
 }
 
 /// One of the things that a reader can do in a lesson or a figure.
-void do_something(PlayerDesk& desk, std::mt19937& random) {
+void do_something(PlayerDesk& desk, Rng& rng) {
   const auto nodes = desk.nodes();
-  const std::string node = std::next(nodes.begin(), static_cast<int>(random() % nodes.size()))->first;
+  const std::string node = std::next(nodes.begin(), static_cast<int>(rng.below(nodes.size())))->first;
   const std::vector<std::string> in_lesson{"go.1",  "go.2",  "go.3",  "choose.0", "choose.1",
                                            "act.0", "act.1", "retry", "hint",     "watch"};
   const std::vector<std::string> actions{"crash." + node, "select." + node, "far_on", "far_back", "on",
                                          "undo",          "theme"};
-  if (const auto pick = random() % (in_lesson.size() + actions.size()); pick < in_lesson.size())
+  if (const auto pick = rng.below(in_lesson.size() + actions.size()); pick < in_lesson.size())
     desk.app->learn(in_lesson[pick], {});
   else if (desk.page.mirror.find('"' + actions[pick - in_lesson.size()] + '"') != std::string::npos ||
            pick - in_lesson.size() >= 5)
@@ -66,9 +66,9 @@ TEST_CASE("After random moves in a lesson, the workbench shows and does what the
   std::vector<std::string> lessons;
   for (const EmbeddedScenario& scenario : embedded_scenarios())
     if (is_in_course(scenario.name) && playable_parts(scenario.name).address) lessons.emplace_back(scenario.name);
-  std::mt19937 random(110);
+  Rng rng(110);
   for (const std::string& name : sample_of(lessons, 6)) {
-    const AppOptions options{.embed = random() % 3 == 0};
+    const AppOptions options{.embed = rng.below(3) == 0};
     INFO(name << (options.embed ? " in an embed" : ""));
     std::string handed_over;
     std::map<std::string, std::string> stored;
@@ -77,7 +77,7 @@ TEST_CASE("After random moves in a lesson, the workbench shows and does what the
       PlayerDesk player(options);
       player.app->open({.scenario = name, .step = 1});
       settle(player);
-      for (int move = 0; move < 10; ++move) do_something(player, random);
+      for (int move = 0; move < 10; ++move) do_something(player, rng);
       handed_over = player.app->hand_over();
       stored = player.page.notes;
       expected = go_on(player);
