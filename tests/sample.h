@@ -17,7 +17,7 @@ namespace netsplit {
 template <class Items>
 auto sample_of(const Items& items, std::size_t few, std::size_t many = SIZE_MAX) {
   const char* const other_seed = std::getenv("NETSPLIT_SAMPLE_SEED");
-  Rng rng(fnv1a(Catch::getResultCapture().getCurrentTestName() + (other_seed ? other_seed : "")));
+  Rng rng{fnv1a(Catch::getResultCapture().getCurrentTestName() + (other_seed ? other_seed : ""))};
   std::vector<std::remove_cvref_t<decltype(*std::begin(items))>> chosen;
   std::size_t left = std::size(items);
   const std::size_t wanted = std::min(thorough(many, few), left);
