@@ -12,6 +12,7 @@
 #include "core/lesson/goal_judge.h"
 #include "core/lesson/stage_action.h"
 #include "core/lesson/step_run.h"
+#include "core/scenario/settings.h"
 #include "core/text/plain_text.h"
 #include "core/text/words.h"
 
@@ -283,7 +284,7 @@ class WaySearch {
   std::uint64_t events_of_run_ = 0, events_of_settings_ = 0, events_of_pairs_ = 0;
 };
 
-/// A scenario does not declare the fields of what it takes whole, such as a manifest, so a reader may add any.
+/// An embedded document, such as a Kubernetes manifest, has no declared fields, so a student may add any field to it.
 bool is_in_foreign_object(const ScenarioDocument& document, std::string_view place) {
   const std::string_view object = place.substr(0, place.rfind('/'));
   return object.starts_with("/nodes/") && document.authored().at(object).is_map() && !document.at(object).is_declared();

@@ -135,13 +135,6 @@ std::vector<std::string> AllowedSettings::names() const {
   return names;
 }
 
-Expected<std::string> place_of(const ScenarioDocument& document, const std::string& path) {
-  const Setting any{path, "0"};
-  const auto patch = patch_of(document, {&any, 1});
-  if (const auto* error = std::get_if<InputError>(&patch)) return *error;
-  return std::get<Patch>(patch).back().place;
-}
-
 std::string path_words(const ScenarioDocument& document, std::string_view place) {
   constexpr std::string_view kNodes = "/nodes/";
   const std::size_t end = place.starts_with(kNodes) ? place.find('/', kNodes.size()) : std::string_view::npos;

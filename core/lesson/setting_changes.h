@@ -39,8 +39,6 @@ class AllowedSettings {
 
 /// Both are JSON pointers, and `rule` may end in "*".
 bool is_at_or_below(std::string_view place, std::string_view rule);
-/// The JSON pointer for a path as `--set` takes it.
-Expected<std::string> place_of(const ScenarioDocument& document, const std::string& path);
 /// The pointer with the name of a node in place of its number: "router/config/mtu".
 std::string path_words(const ScenarioDocument& document, std::string_view place);
 /// The changes that this command makes, as if the scenario had them. One for each value.

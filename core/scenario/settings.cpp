@@ -166,6 +166,13 @@ Expected<Patch> patch_of(const ScenarioDocument& document, std::span<const Setti
   return patch;
 }
 
+Expected<std::string> place_of(const ScenarioDocument& document, const std::string& path) {
+  const Setting any{path, "0"};
+  const auto patch = patch_of(document, {&any, 1});
+  if (const auto* error = std::get_if<InputError>(&patch)) return *error;
+  return std::get<Patch>(patch).back().place;
+}
+
 Expected<ScenarioDocument> with_settings(const ScenarioDocument& document, std::span<const Setting> settings) {
   const auto patch = patch_of(document, settings);
   if (const auto* error = std::get_if<InputError>(&patch)) {

@@ -20,6 +20,8 @@ namespace netsplit {
 /// The edits that these settings stand for, one after the other. Their places are those of the author's text, in which "compare" is
 /// not written out.
 Expected<Patch> patch_of(const ScenarioDocument& document, std::span<const Setting> settings);
+/// The JSON pointer for a path as `--set` takes it.
+Expected<std::string> place_of(const ScenarioDocument& document, const std::string& path);
 /// The scenario with these fields set; nothing else of it changes. The result is not yet checked as a scenario. A path
 /// to something that "compare" makes writes the comparison out.
 Expected<ScenarioDocument> with_settings(const ScenarioDocument& document, std::span<const Setting> settings);

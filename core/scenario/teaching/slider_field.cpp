@@ -8,12 +8,10 @@ namespace netsplit {
 Expected<std::string> slider_setting(const ScenarioDocument& document, const std::string& path) {
   auto own = setting_at(document, path);
   if (std::holds_alternative<std::string>(own)) return own;
-  const Setting any{path, "0"};
-  const auto patch = patch_of(document, {&any, 1});
-  const auto* edits = std::get_if<Patch>(&patch);
-  if (!edits || edits->empty()) return own;
+  const auto found = place_of(document, path);
+  if (std::holds_alternative<InputError>(found)) return own;
   constexpr std::string_view kNodes = "/nodes/";
-  const std::string& place = edits->back().place;
+  const std::string& place = std::get<std::string>(found);
   const std::size_t field = place.starts_with(kNodes) ? place.find('/', kNodes.size()) : std::string::npos;
   if (field == std::string::npos) return own;
   auto inherited = setting_at(document, "/defaults" + place.substr(field));
