@@ -15,9 +15,13 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   if (const auto* error = std::get_if<InputError>(&risks); error && error->message.empty()) std::abort();
   if (const auto result = drill::read_result_line(text); result && !drill::read_result_line(result_line(*result)))
     std::abort();
-  for (const char* value : {"2", "", R"([{"a": {"b": "c"}}])"})
-    if (const auto edited = patched_text(text, {{std::string("/spec/replicas"), std::string(value)}});
-        edited && lines_of_file(with_edits(text, edits_between(text, *edited))).size() != lines_of_file(*edited).size())
+  const std::string place = "/spec/replicas";
+  for (const Edit& edit :
+       {Edit::set(place, 2), Edit::remove(place), Edit::set(place, typed_datum(R"([{"a": {"b": "c"}}])"))}) {
+    const auto patched = patched_text(text, {edit});
+    const auto* edited = std::get_if<std::string>(&patched);
+    if (edited && lines_of_file(with_edits(text, edits_between(text, *edited))).size() != lines_of_file(*edited).size())
       std::abort();
+  }
   return 0;
 }

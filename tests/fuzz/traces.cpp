@@ -6,6 +6,7 @@
 #include "core/formats/traces/model_nodes.h"
 #include "core/formats/traces/report.h"
 #include "core/scenario/scenario.h"
+#include "core/text/patch.h"
 #include "core/traces/reader.h"
 
 // Each input is read whole and in small pieces, with the same result. A refusal is one line. What has spans can be reported on, and
@@ -33,9 +34,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     if (traces::section_text(section).find('\x1b') != std::string::npos) std::abort();
   const traces::Model model = traces::build_model(analysis, {.services = 4, .routes = 2, .variants = 1});
   if (model.handlers.empty()) return 0;
-  JsonText json;
-  traces::write_model_nodes(model, true, json.object().put("version", 1));
-  json.end();
-  if (std::holds_alternative<InputError>(load_scenario(std::move(json).take(), "input"))) std::abort();
+  Datum scenario = Datum::map({{"version", 1}});
+  traces::write_model_nodes(model, true, scenario);
+  if (std::holds_alternative<InputError>(load_scenario(printed(scenario), "input"))) std::abort();
   return 0;
 }
