@@ -62,6 +62,13 @@ TEST_CASE("entries are inserted, appended and removed among the comments of a YA
         "a: 1\n\"x: y\": \"#\"\nb: 2\nc: 3");
 }
 
+TEST_CASE("a YAML text may end directly behind a dash or a colon") {
+  CHECK(edited("l:\n-", "/l/0", "1") == "l:\n- 1");
+  CHECK(edited("l:\n  -", "/l/0", "1") == "l:\n  - 1");
+  CHECK(edited("a: 1\nl:\n-", "/a", "2") == "a: 2\nl:\n-");
+  CHECK(edited("a:", "/a", "1") == "a: 1");
+}
+
 TEST_CASE("comments between brackets stay with their entries") {
   const std::string text = "l: [\n  a,  # one\n  b  # two\n]\n";
   CHECK(edited(text, {Edit::append("/l", "c")}) == "l: [\n  a,  # one\n  b,  # two\n  c\n]\n");

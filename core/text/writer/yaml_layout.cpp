@@ -74,7 +74,7 @@ class YamlLayoutReader {
     const bool is_flow = layout.is_map ? event_.data.mapping_start.style == YAML_FLOW_MAPPING_STYLE
                                        : event_.data.sequence_start.style == YAML_FLOW_SEQUENCE_STYLE;
     // The event of a list that is not indented ends behind its first dash, and that of any other before it.
-    std::size_t dash = layout.end - (is_flow || layout.is_map || text_[layout.end] == '-' ? 0 : 1);
+    std::size_t dash = layout.end - (is_flow || layout.is_map || text_.substr(layout.end).starts_with('-') ? 0 : 1);
     while (has_member()) {
       Layout member;
       member.begin = member.mark = position(event_.start_mark);
