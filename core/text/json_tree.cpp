@@ -197,6 +197,11 @@ Expected<JsonTree> JsonTree::parse(std::string_view text, const JsonLimits& limi
   const LineCounter begin(text.data(), builder.line);
   const LineCounter end(text.data() + text.size(), builder.line);
   if (!nlohmann::json::sax_parse(begin, end, &builder)) return builder.error;
+  // The parser stops at a NUL byte as at the end of the text, and would drop what follows without a word.
+  if (text.find_first_not_of(std::string_view("\0 \t\r\n", 5), text.find('\0')) != std::string_view::npos)
+    return InputError{
+        "", fmt::format("found a NUL byte and more text at line {}, expected the end of the JSON; remove them",
+                        builder.line)};
   return std::move(builder.tree);
 }
 

@@ -40,6 +40,12 @@ TEST_CASE("what is not strictly JSON is refused with its place") {
   CHECK(contains(refusal("{\"a\": 1 // no\n}"), "expected valid JSON"));
 }
 
+TEST_CASE("text behind a NUL byte is refused, and padding is not") {
+  const std::string ended = std::string("{\n}") + '\0';
+  CHECK(contains(refusal(ended + R"({"a": 1})"), "found a NUL byte and more text at line 2"));
+  CHECK(refusal(ended + '\0' + '\n') == "accepted");
+}
+
 TEST_CASE("a repeated key is refused where it stands") {
   CHECK(contains(refusal(R"({"network": {"loss": 0, "default": {}, "loss": 1}})"),
                  "/network: found the field \"loss\" twice"));
