@@ -6,7 +6,7 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { open, ready, screenshot } from "./harness.mjs";
-import { click, press, probe, settle, state, until, widget } from "./hands.mjs";
+import { click, drop, press, probe, settle, state, textFile, until, widget } from "./hands.mjs";
 
 const crash = "scenario=raft/leader_crash";
 const elements = (page) => page.evaluate(() => [...document.querySelectorAll("#lesson > *")].map((e) => e.textContent));
@@ -106,6 +106,31 @@ test("a slider is moved with the keys, and the run is another one", async (t) =>
   await page.keyboard.press("ArrowRight");
   await says(page, "Of all reads, 100 % see the latest write.");
   assert.equal((await until(page, shown, "the first run again")).hash, before.hash);
+  assert.deepEqual(errors, []);
+});
+
+test("a slider on an inherited value gives the run of a node that has this value itself", async (t) => {
+  const shown = (s) => !s.playing && !s.seeking && s.time_ns === 3e9;
+  const lessonWith = async (fields) => {
+    const opened = await open(t, { reduced: true });
+    await drop(opened.page, { files: [textFile("cores.json", JSON.stringify({
+      version: 2, until: "4s", defaults: { cpu: { cores: 2 } },
+      nodes: [{ name: "users", role: "service.client", config: { servers: "db", gaps: "50ms" } },
+        { name: "db", role: "service", config: { steps: [{ time: "80ms" }] }, ...fields }],
+      lesson: { steps: [{ text: "Take a core away.", at: "3s", sliders: [{ name: "Cores", path: "db/cpu/cores", at_least: 1, at_most: 4 }] }] },
+    }))] });
+    await opened.page.waitForURL(/mine/);
+    await says(opened.page, "Begin the lesson");
+    await opened.page.getByRole("button", { name: "Begin the lesson" }).press("Enter");
+    await says(opened.page, "Take a core away.");
+    return { ...opened, hash: (await until(opened.page, shown, "the step's moment")).hash };
+  };
+  const { page, errors, hash: withTwoCores } = await lessonWith({});
+  const cores = page.getByRole("slider", { name: "Cores" });
+  assert.equal(await cores.inputValue(), "2");
+  await cores.press("ArrowLeft");
+  const moved = await until(page, (s) => shown(s) && s.hash !== withTwoCores, "the other run");
+  assert.equal(moved.hash, (await lessonWith({ cpu: { cores: 1 } })).hash);
   assert.deepEqual(errors, []);
 });
 
