@@ -27,7 +27,7 @@ void check(std::string_view text, const Edit& edit) {
   if (!edited) return;
   if (lines_of_file(with_edits(text, edits_between(text, *edited))).size() != lines_of_file(*edited).size())
     std::abort();
-  // The writer reads YAML back by itself, but not JSON.
+  // The writer verifies its own YAML output, so only JSON needs verifying here.
   auto before = parse_datum(text);
   auto* expected = std::get_if<Datum>(&before);
   if (!expected) return;
