@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/contracts/standard_names.h"
+#include "core/protocols/parts/service/job_changed.h"
 #include "core/protocols/parts/service/reply_sent.h"
 #include "core/protocols/parts/service/routes.h"
 #include "core/sim/command.h"
@@ -199,6 +200,7 @@ void Service::on_request(NodeId from, const Request& request, Outbox& out) {
   }
   const std::uint32_t index = idle.back();
   idle.pop_back();
+  if (out.instrumented()) out.emit(JobChanged{index});
   Job& job = flow.jobs[index];
   job = Job{};
   job.from = from;
@@ -317,6 +319,7 @@ void Service::forget(std::uint32_t index, Outbox& out) {
   grandfathered = std::min(grandfathered, in_work);
   job = Job{};
   idle.push_back(index);
+  if (out.instrumented()) out.emit(JobChanged{index});
   if (!queue.empty()) out.arm({kNext}, Duration::zero());
 }
 

@@ -15,6 +15,7 @@ std::vector<std::uint32_t> Observation::run() && {
   }
   for (SpanRecorder::OpenStep& step : own_.open_)
     if (step.proxied != 0) follow_moved_job(step);
+  take_departed_jobs();
   if (handling_.message) take_message(handling_.from, *handling_.message);
   for (const Value& event : handling_.emitted)
     if (const auto* timeout = event.as<metrics::AttemptTimedOut>())

@@ -81,6 +81,8 @@ class Observation {
   void take_message(NodeId from, const Value& message);
   const Workflow* only_flow() const { return views_.size() == 1 ? views_.front().flow : nullptr; }
   bool has_job(const SpanRecorder::ServedJob& served) const;
+  /// Moves the requests that have left the service in this handling to `departed_`.
+  void take_departed_jobs();
   /// A request that the network has duplicated has two jobs, each with its own span.
   void follow_job(std::uint32_t span, NodeId from, std::uint64_t id);
   std::uint32_t answered_span(NodeId to, std::uint64_t id) const;
@@ -118,6 +120,7 @@ class Observation {
   Time began_;
   Time now_;  ///< When the handling's effects take place.
   std::vector<service::WorkflowView> views_;
+  std::vector<SpanRecorder::ServedJob> departed_;  ///< In the order of their arrival.
   std::vector<std::uint32_t> ended_;
 };
 

@@ -2,7 +2,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/protocols/parts/service/job_changed.h"
 #include "core/protocols/parts/spans/observation.h"
+#include "core/sim/observation/emitted.h"
 
 namespace netsplit::spans {
 
@@ -27,29 +29,42 @@ bool Observation::has_job(const SpanRecorder::ServedJob& served) const {
          flow->jobs[served.job].from == served.from;
 }
 
-void Observation::follow_job(std::uint32_t span, NodeId from, std::uint64_t id) {
-  const Workflow* flow = only_flow();
-  for (std::uint32_t job = 0; flow && job < flow->jobs.size(); ++job) {
-    const auto is_followed = [&](const SpanRecorder::ServedJob& served) { return served.job == job; };
-    if (has_job({job, span, from, id}) && std::none_of(own_.served_.begin(), own_.served_.end(), is_followed))
-      return own_.served_.push_back({job, span, from, id});
+void Observation::take_departed_jobs() {
+  std::vector<SpanRecorder::ServedJob>& served = own_.served_;
+  const auto check = [&](std::size_t job) {
+    if (job < served.size() && served[job].span != kNone && !has_job(served[job]))
+      departed_.push_back(std::exchange(served[job], {}));
+  };
+  for_each_event(handling_.emitted, [&](const service::JobChanged& changed) { check(changed.job); });
+  // Only a crash shortens the list of jobs, and it emits nothing.
+  if (const std::size_t jobs = only_flow() ? only_flow()->jobs.size() : 0; jobs < served.size()) {
+    for (std::size_t job = 0; job < served.size(); ++job) check(job);
+    served.resize(jobs);
   }
+  std::ranges::sort(departed_, {}, &SpanRecorder::ServedJob::span);
+}
+
+void Observation::follow_job(std::uint32_t span, NodeId from, std::uint64_t id) {
+  for_each_event(handling_.emitted, [&](const service::JobChanged& changed) {
+    const SpanRecorder::ServedJob served{changed.job, span, from, id};
+    if (!has_job(served)) return;
+    if (served.job >= own_.served_.size()) own_.served_.resize(served.job + 1);
+    own_.served_[served.job] = served;
+  });
 }
 
 std::uint32_t Observation::answered_span(NodeId to, std::uint64_t id) const {
-  for (const SpanRecorder::ServedJob& served : own_.served_)
-    if (served.id == id && served.from == to && !has_job(served) && is_open(served.span)) return served.span;
+  for (const SpanRecorder::ServedJob& served : departed_)
+    if (served.id == id && served.from == to && is_open(served.span)) return served.span;
   return known_.find(key_of(kServer, index_of(to), id));
 }
 
 void Observation::close_abandoned_jobs() {
   const Workflow* flow = only_flow();
-  std::erase_if(own_.served_, [&](const SpanRecorder::ServedJob& served) {
-    if (has_job(served)) return false;
+  for (const SpanRecorder::ServedJob& served : departed_) {
     if (flow && served.job < flow->jobs.size()) close(served.span, true, now_);
     fail_proxy_span_above(served.span);
-    return true;
-  });
+  }
 }
 
 void Observation::take_effect(const Effect& effect, std::uint32_t& invoked) {

@@ -81,7 +81,7 @@ class SpanRecorder {
   /// A request that a service has taken in as a job.
   struct ServedJob {
     std::uint32_t job = 0;
-    std::uint32_t span = 0;
+    std::uint32_t span = kNone;  ///< kNone: no request has this job.
     NodeId from = kNobody;
     std::uint64_t id = 0;
   };
@@ -96,7 +96,7 @@ class SpanRecorder {
   std::uint32_t topic_ = 0;  ///< The one that it publishes to; kNone if there are several.
   bool serves_ = false;
   std::vector<OpenStep> open_;
-  std::vector<ServedJob> served_;
+  std::vector<ServedJob> served_;  ///< By the index of the job.
   AppendLog<std::uint32_t> unsent_;  ///< Root spans whose first attempt had to wait.
 };
 
