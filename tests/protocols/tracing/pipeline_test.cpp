@@ -6,6 +6,7 @@
 #include "core/protocols/tracing/collector.h"
 #include "core/protocols/tracing/jaeger.h"
 #include "core/protocols/tracing/sampling.h"
+#include "core/protocols/tracing/sdk.h"
 #include "core/search/cure/cure_slices.h"
 #include "core/search/cure/cure_words.h"
 #include "core/timeline/health_report.h"
@@ -238,6 +239,20 @@ TEST_CASE("a request that its caller has given up, or cancelled, ends its spans"
     CHECK(run.jaeger().failed_traces > 100);
     CHECK(run.count(State::stored) == run.snapshot.spans.size());
   }
+}
+
+TEST_CASE("the spans of requests that are open at a crash never end, though later requests reuse their jobs",
+          "[tracing]") {
+  const Shop shop{.sdks = R"({"schedule_delay": "1ms"})",
+                  .faults = R"({"at": "9025ms", "do": "crash", "node": "stock", "for": "1s"})",
+                  .users = R"("gaps": "50ms", "most": 400)"};
+  const Traced run(loaded(edited_text(shop.text(), {Edit::set("/nodes/3/config/steps/0/time", "5s")})));
+  CHECK(run.count(Fate::crashed) == 100);  // 20 requests a second, each open for 5 s.
+  std::size_t never_ended = 0;
+  run.world.instrument<Sdk>(run.world.find("stock"))->recorder().spans().for_each([&](const spans::RecordedSpan& span) {
+    never_ended += !span.ended;
+  });
+  CHECK(never_ended == 100);
 }
 
 TEST_CASE("a request that the network duplicates has two spans, and no error", "[tracing]") {

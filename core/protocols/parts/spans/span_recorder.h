@@ -96,7 +96,7 @@ class SpanRecorder {
   std::uint32_t topic_ = 0;  ///< The one that it publishes to; kNone if there are several.
   bool serves_ = false;
   std::vector<OpenStep> open_;
-  std::vector<ServedJob> served_;  ///< By the index of the job.
+  std::vector<ServedJob> served_;    ///< By the index of the job.
   AppendLog<std::uint32_t> unsent_;  ///< Root spans whose first attempt had to wait.
 };
 
