@@ -41,7 +41,7 @@ void Observation::take_departed_jobs() {
     for (std::size_t job = 0; job < served.size(); ++job) check(job);
     served.resize(jobs);
   }
-  std::ranges::sort(departed_, {}, &SpanRecorder::ServedJob::span);
+  std::sort(departed_.begin(), departed_.end(), [](const auto& a, const auto& b) { return a.span < b.span; });
 }
 
 void Observation::follow_job(std::uint32_t span, NodeId from, std::uint64_t id) {
