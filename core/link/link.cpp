@@ -50,7 +50,7 @@ struct LinkDraft {
   std::string hash;
 };
 
-/// "1;rules=6;ed=3;records=0123456789abcdef". Released programs refuse a link with a field that they don't know, and call it another
+/// "1;rules=7;ed=4;records=0123456789abcdef". Released programs refuse a link with a field that they don't know, and call it another
 /// run when `hash` is not their state hash, but they accept any `engine` of up to 40 characters. So they replay such a link
 /// without verifying it.
 std::string engine_field(const Link& link) {

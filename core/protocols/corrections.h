@@ -12,7 +12,7 @@
 // it raises kRulesVersion, and gets an entry in corrections.def and a row in core/link/UPGRADING.md.
 namespace netsplit {
 
-inline constexpr std::uint32_t kRulesVersion = 6;
+inline constexpr std::uint32_t kRulesVersion = 7;
 
 /// The version of the rules that a link or a sweep states. Those of the first two releases state none: they are of version 1 or 2.
 using StatedRules = std::optional<std::uint32_t>;

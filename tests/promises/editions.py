@@ -14,7 +14,7 @@ HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
 ARCHIVE = ROOT / "core/scenario/archive"
 # The releases before 1.0 share edition 1, which keeps only their tasks: corrected.txt lists the runs that have changed.
-EDITIONS = {"third_release": 1, "fourth_release": 1, "fifth_release": 2}
+EDITIONS = {"third_release": 1, "fourth_release": 1, "fifth_release": 2, "sixth_release": 3}
 
 TASK_WORDING = {"ask", "text", "reply", "hint", "explain", "show", "say", "done", "speed", "solutions"}
 WAYS = {"may_change", "only_listed"}

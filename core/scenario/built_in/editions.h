@@ -11,7 +11,7 @@ namespace netsplit {
 struct Lesson;
 
 /// Of the texts in scenarios/. It rises once between two releases.
-inline constexpr std::uint32_t kEdition = 3;
+inline constexpr std::uint32_t kEdition = 4;
 /// What was made up to these releases states no edition.
 inline constexpr std::uint32_t kEditionOfRelease04 = 1;
 inline constexpr std::uint32_t kEditionOfRelease10 = 2;
