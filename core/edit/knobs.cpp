@@ -7,6 +7,7 @@
 
 #include "core/protocols/catalog.h"
 #include "core/protocols/preset.h"
+#include "core/protocols/version_defaults.h"
 #include "core/scenario/fields/read_values.h"
 #include "core/scenario/fields/scenario_fields.h"
 #include "core/text/plain_text.h"
@@ -258,7 +259,7 @@ class KnobFields final : public Fields {
   std::vector<KnobGroup>& groups_;
   std::size_t group_;
   std::string part_;
-  std::uint64_t version_ = 1;                       ///< Known at the top level, and in the entries of its lists.
+  std::uint64_t version_ = kScenarioVersion;        ///< Known at the top level, and in the entries of its lists.
   std::vector<std::string_view> unused_spellings_;  ///< An option with two spellings has one knob.
 };
 

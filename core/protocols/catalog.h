@@ -85,6 +85,9 @@ struct RoleEntry {
   std::string_view glyph;          ///< icon when `standing` names none: "server", "client", "queue" ...
   std::string_view contract = {};  ///< what it answers: "kv", "log", "service", or nothing for a client
   std::unique_ptr<RoleDraft> (*draft)();
+  /// What its machine has unless the scenario says otherwise, by the paths of the fields: "cpu/service_time=70us".
+  /// web/manual/reference/machines.md gives the sources.
+  std::string_view machine = {};
   /// For `set`, `stop` and `kill` (parts/process_hooks.h). Null for a role that has fixed options and no shutdown of its own.
   const ProcessHooks* process = nullptr;
   bool uses_network = true;  ///< False for a role that exchanges no messages, so that no cut can affect it.

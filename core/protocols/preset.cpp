@@ -113,9 +113,9 @@ std::string_view product_setting(std::string_view product, std::string_view role
 
 std::unique_ptr<RoleDraft> draft_like(const RoleEntry& role, std::string_view product, std::uint64_t version) {
   std::unique_ptr<RoleDraft> draft = role.draft();
-  for (const UnrealisticDefault& changed : changed_defaults(version))
-    if (changed.role == role.name)
-      write_defaults(std::string(changed.option).append("=").append(changed.real_value), *draft);
+  for (const OldDefault& old : old_defaults(version))
+    if (old.setting.role == role.name)
+      write_defaults(std::string(old.setting.option).append("=").append(old.setting.value), *draft);
   if (const Preset* preset = find_preset(product, role.name)) write_defaults(preset->options, *draft);
   return draft;
 }

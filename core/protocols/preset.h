@@ -28,7 +28,7 @@ struct UnrealisticDefault {
   std::string_view option;
   std::string_view value;
   std::string_view real_value;
-  std::string_view product;  ///< whose preset does without it; empty if scenario version 2 does
+  std::string_view product;  ///< whose preset does without it; empty if a later scenario version does
   std::string_view effect;   ///< a clause
   /// Returning false saves a second run. Sees the world at the run's end, and all commands in the script. May be null.
   bool (*may_matter)(const WorldSpec&, const World&) = nullptr;
@@ -58,6 +58,6 @@ const Preset* find_preset(std::string_view product, std::string_view role);
 /// The product's own name for an option; the option itself if the product uses the role's names. Empty if it has no such setting.
 std::string_view product_setting(std::string_view product, std::string_view role, std::string_view option);
 /// A draft with the defaults of this scenario version, and over them the product's, if the role has such a preset.
-std::unique_ptr<RoleDraft> draft_like(const RoleEntry& role, std::string_view product, std::uint64_t version = 1);
+std::unique_ptr<RoleDraft> draft_like(const RoleEntry& role, std::string_view product, std::uint64_t version);
 
 }  // namespace netsplit

@@ -53,38 +53,17 @@ bool has_distant_nodes(const WorldSpec& spec, const World& world) {
 
 bool never_decides(const WorldSpec& /*spec*/, const World& /*world*/) { return false; }
 
-constexpr UnrealisticDefault kChangedInVersion2[] = {
+constexpr OldDefault kOldDefaults[] = {
 #include "core/protocols/version_defaults.def"
 };
-
-constexpr UnrealisticDefault kChangedInVersion3[] = {
-#include "core/protocols/version_3_defaults.def"
-};
-
-constexpr UnrealisticDefault kMachinesInVersion3[] = {
-#include "core/protocols/machine_defaults.def"
-};
+static_assert(std::is_sorted(std::begin(kOldDefaults), std::end(kOldDefaults),
+                             [](const OldDefault& a, const OldDefault& b) { return a.last_version < b.last_version; }));
 
 }  // namespace
 
-std::span<const UnrealisticDefault> machine_defaults(std::uint64_t version) {
-  if (version < 3) return {};
-  return kMachinesInVersion3;
-}
-
-std::span<const UnrealisticDefault> defaults_changed_by(std::uint64_t version) {
-  if (version == 2) return kChangedInVersion2;
-  if (version == 3) return kChangedInVersion3;
-  return {};
-}
-
-std::span<const UnrealisticDefault> changed_defaults(std::uint64_t version) {
-  static const std::vector<UnrealisticDefault> all = [] {
-    std::vector<UnrealisticDefault> rows(std::begin(kChangedInVersion2), std::end(kChangedInVersion2));
-    rows.insert(rows.end(), std::begin(kChangedInVersion3), std::end(kChangedInVersion3));
-    return rows;
-  }();
-  return version < 3 ? defaults_changed_by(version) : all;
+std::span<const OldDefault> old_defaults(std::uint64_t version) {
+  const auto is_replaced = [&](const OldDefault& old) { return old.last_version < version; };
+  return {std::partition_point(std::begin(kOldDefaults), std::end(kOldDefaults), is_replaced), std::end(kOldDefaults)};
 }
 
 std::uint64_t scenario_version(std::string_view text) {

@@ -7,20 +7,23 @@
 #include "core/protocols/preset.h"
 #include "core/sim/host.h"
 
-// A scenario's version chooses the defaults of ordinary options, and nothing else. No role asks for it.
+// A scenario's version chooses the defaults of ordinary options, and nothing else. No role asks for it. The structs have the defaults
+// of the newest version, and the loader writes those of an earlier one over them.
 namespace netsplit {
 
 /// The newest one.
 inline constexpr std::uint64_t kScenarioVersion = 3;
+/// In earlier ones, RoleEntry::machine does not apply.
+inline constexpr std::uint64_t kFirstVersionWithRoleMachines = 3;
 
-/// The defaults of version 1 that this version replaces with their `real_value`.
-std::span<const UnrealisticDefault> changed_defaults(std::uint64_t version);
+/// A default that the versions up to `last_version` have. Its `real_value` is today's.
+struct OldDefault {
+  std::uint64_t last_version = 0;
+  UnrealisticDefault setting;
+};
 
-/// Those of them that the version before did not replace yet.
-std::span<const UnrealisticDefault> defaults_changed_by(std::uint64_t version);
-
-/// What a role's machine has in this version, unless the node or `defaults` says otherwise. `option` is the path of the field.
-std::span<const UnrealisticDefault> machine_defaults(std::uint64_t version);
+/// Those of this version, in the order in which later versions replaced them.
+std::span<const OldDefault> old_defaults(std::uint64_t version);
 
 /// The version that a scenario's JSON states; 1 if it states none that exists.
 std::uint64_t scenario_version(std::string_view text);

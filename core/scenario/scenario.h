@@ -24,8 +24,6 @@ struct Nemesis;
 struct OwnProgram;
 class ScenarioDocument;
 
-using InputDoubt = InputCaveat;  ///< Its released name, like those of Scenario::doubts and is_in_doubt.
-
 /// A validated scenario: a value from which a World can be built as often as wanted.
 struct Scenario {
   Scenario();

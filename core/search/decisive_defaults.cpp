@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <cassert>
 #include <utility>
 #include <variant>
 
@@ -18,8 +19,10 @@ namespace {
 
 /// The first scenario version that does without it.
 std::uint64_t version_without(const UnrealisticDefault* old) {
-  const std::span<const UnrealisticDefault> of_3 = defaults_changed_by(3);
-  return std::any_of(of_3.begin(), of_3.end(), [&](const UnrealisticDefault& row) { return &row == old; }) ? 3 : 2;
+  const std::span<const OldDefault> all = old_defaults(1);
+  const auto found = std::find_if(all.begin(), all.end(), [&](const OldDefault& row) { return &row.setting == old; });
+  assert(found != all.end());
+  return found->last_version + 1;
 }
 
 /// A command by hand is placed after a count of events, which another run does not share. So it goes by its time.
@@ -55,13 +58,13 @@ bool outlasts_a_cut(const Trial& trial, const WorldSpec& spec) {
   return ends_in_alarm(trial.health()) && std::any_of(spec.script.begin(), spec.script.end(), heals);
 }
 
-bool is_before(const ScenarioDocument& document, std::uint64_t version) {
-  for (std::uint64_t earlier = 1; earlier < version; ++earlier)
-    if (document.written("/version") == Datum(earlier)) return true;
-  return false;
+std::uint64_t version_of(const ScenarioDocument& document) {
+  for (std::uint64_t version = 1; version < kScenarioVersion; ++version)
+    if (document.written("/version") == Datum(version)) return version;
+  return kScenarioVersion;
 }
 
-/// Reading all of the document would slow large runs down, so this comes first. A default of version 3 that has no test of its own
+/// Reading all of the document would slow large runs down, so this comes first. A default of version 2 that has no test of its own
 /// shows only under overload.
 bool is_worth_a_run(const UnrealisticDefault& old, const Trial& trial, const WorldSpec& spec) {
   const auto has_role = [&](const HostSpec& host) { return host.role_name == old.role; };
@@ -114,13 +117,10 @@ DecisiveDefaults::DecisiveDefaults(const Trial& original) : original_(original) 
   if (scenario.text.empty() || scenario.is_recording() || original.run().stopped_because()) return;
   WorldSpec spec = scenario.spec;
   script_commands_by_hand(original, spec);
-  for (std::uint64_t version = 2; version <= kScenarioVersion; ++version) {
-    if (!is_before(scenario.document(), version)) continue;
-    for (const UnrealisticDefault& old : defaults_changed_by(version)) {
-      if (!is_worth_a_run(old, original, spec)) continue;
-      if (auto patch = edits_of_later_version(old, scenario.document()); !patch.empty())
-        removals_.push_back({{&old}, std::move(patch)});
-    }
+  for (const OldDefault& old : old_defaults(version_of(scenario.document()))) {
+    if (!is_worth_a_run(old.setting, original, spec)) continue;
+    if (auto patch = edits_of_later_version(old.setting, scenario.document()); !patch.empty())
+      removals_.push_back({{&old.setting}, std::move(patch)});
   }
   first_generous_ = removals_.size();
   Removal all;

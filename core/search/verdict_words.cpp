@@ -63,14 +63,11 @@ std::vector<std::string> caveat_lines(const Trial& trial) {
   return lines;
 }
 
-std::vector<std::string> verdict_lines(const Trial& trial, const std::vector<std::string>& rests_on,
-                                       VerdictFor reader) {
+std::vector<std::string> verdict_lines(const Trial& trial, const std::vector<std::string>& rests_on) {
   std::vector<std::string> lines = caveat_lines(trial);
   const Assessment assessment = assess(trial);
   const std::vector<std::string> broken = assessment.claims_with(RunFinding::Rule::claim_broken);
-  if (!broken.empty())
-    lines.insert(reader == VerdictFor::people ? lines.begin() : lines.end(),
-                 fmt::format("Broken: {}.", fmt::join(broken, ", ")));
+  if (!broken.empty()) lines.insert(lines.begin(), fmt::format("Broken: {}.", fmt::join(broken, ", ")));
 
   const RunHealth& health = trial.health();
   const bool no_finding = broken.empty() && !health.is_bad();
@@ -104,9 +101,8 @@ std::vector<std::string> verdict_lines(const Trial& trial, const std::vector<std
         fmt::format("{}: the claims hold, and {}.",
                     runs_no_programs ? "No fault was found in what was simulated" : "Nothing is wrong with this run",
                     service_text(health)));
-  else if (reader == VerdictFor::people)
+  else
     lines.push_back(health_sentence(health));
-  if (reader == VerdictFor::programs) lines.push_back("Health: " + health_line(health) + ".");
   lines.insert(lines.end(), assumed.begin(), assumed.end());
   if (runs_no_programs) lines.emplace_back(kProgramsNotRun);
   if (trial.failed_to_start())

@@ -1,5 +1,4 @@
 #pragma once
-#include <cstdint>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -12,15 +11,11 @@ namespace netsplit::search {
 inline constexpr std::string_view kProgramsNotRun =
     "Your programs were not run, so a wrong image tag, command, setting or probe path may not show here.";
 
-/// Programs rely on the released form: broken claims after the caveats, and a line that begins with "Health:".
-enum class VerdictFor : std::uint8_t { people, programs };
-
 /// The sentences with which `why`, `cure` and the post-mortem begin: broken claims, caveats about the input, unknown claims,
 /// and the run's health. They say that nothing is wrong only if every claim holds and the run is healthy.
 /// REQUIRES: the trial is over.
 /// `rests_on`: the lines of DecisiveDefaults.
-std::vector<std::string> verdict_lines(const Trial& trial, const std::vector<std::string>& rests_on = {},
-                                       VerdictFor reader = VerdictFor::people);
+std::vector<std::string> verdict_lines(const Trial& trial, const std::vector<std::string>& rests_on = {});
 
 /// The one among them on health. The headlines of episodes say the same.
 std::string health_sentence(const RunHealth& health);

@@ -17,7 +17,7 @@ enum class Transport : std::uint8_t {
   messages,
   tcp,
   udp,
-  by_role,  ///< The scenario loader replaces it with one of the others.
+  by_role,  ///< The scenario loader replaces it with one of the others. To a World it means `messages`.
 };
 
 /// When a host closes connections. The defaults are nginx's: `keepalive_timeout` of a server and of an upstream, and `keepalive_time`.
@@ -53,9 +53,9 @@ struct HostSpec {
   bool negotiates = false;                ///< with whoever does so too it speaks the newest version that both know
   Certificate certificate;                ///< in its own name where none is said
   std::vector<std::string> trusts{"CA"};  ///< issuers
-  Transport transport = Transport::messages;
+  Transport transport = Transport::by_role;
   TcpSpec tcp = {};
-  CpuScheduling scheduling = CpuScheduling::per_event;
+  CpuScheduling scheduling = CpuScheduling::per_request;
 
   /// In which version it sends to this one.
   std::uint16_t version_to(const HostSpec& o) const {

@@ -194,16 +194,26 @@ class Limits(unittest.TestCase):
 
 
 class Versions(unittest.TestCase):
-    TABLE = re.findall(r'^\{"(.*?)", "(.*?)", "(.*?)", "(.*?)"', (ROOT / "core/protocols/version_defaults.def").read_text(), re.M)
+    # The last version that has the old value, the role, the option, the old value and today's.
+    TABLE = re.findall(r'^\{(\d), \{"(.*?)", "(.*?)", "(.*?)", "(.*?)"', (ROOT / "core/protocols/version_defaults.def").read_text(), re.M)
+    MANUAL = (ROOT / "web/manual/reference/machines.md").read_text()
+    SHOP = {**json.loads((ROOT / "scenarios/templates/shop.json").read_text()), "until": "10s"}
 
-    def test_a_version_is_only_its_table(self):
-        shop = {**json.loads((ROOT / "scenarios/templates/shop.json").read_text()), "until": "10s"}
-        for version, other in ((1, 2), (2, 1)):
-            words = []
-            for role, option, *values in self.TABLE:
-                places = [f"/nodes/{i}/config" for i, node in enumerate(shop["nodes"]) if node["role"] == role]
-                words += [f"--set={place}/{option}={values[other - 1]}" for place in (places if role else ["/defaults"])]
-            self.assertEqual(run({**shop, "version": version}, *words).hash, run({**shop, "version": other}).hash)
+    def settings(self, version, column):
+        """The rows of the table that this version is the last to have, as settings of the shop."""
+        words = []
+        for last, role, option, *values in self.TABLE:
+            places = [f"/nodes/{i}/config" for i, node in enumerate(self.SHOP["nodes"]) if node["role"] == role]
+            if int(last) == version:
+                words += [f"--set={place}/{option}={values[column]}" for place in (places if role else ["/defaults"])]
+        return words
+
+    def hash_in(self, version, *words):
+        return run({**self.SHOP, "version": version}, *words).hash
+
+    def test_version_1_is_only_its_table(self):
+        self.assertEqual(self.hash_in(2, *self.settings(1, 0)), self.hash_in(1))
+        self.assertEqual(self.hash_in(1, *self.settings(1, 1)), self.hash_in(2))
 
     def test_rate_and_timeout_count_without_further_options(self):
         store = system({"name": "c", "role": "kv.client", "config": {"rate": 5}}, {"name": "s", "role": "raft.server"})
@@ -213,27 +223,22 @@ class Versions(unittest.TestCase):
         self.assertEqual(run({**slow, "version": 1}).rests_on, ["patience"])
 
     def test_the_manual_has_the_table(self):
-        manual = (ROOT / "web/manual/reference/machines.md").read_text()
         self.assertGreater(len(self.TABLE), 5)
-        for role, option, old, new in self.TABLE:
+        for last, role, option, old, new in self.TABLE:
             who = f"`{role}`" if role else "every node"
-            self.assertIn(f"| {who} | `{option.replace('/', '.')}` | `{old}` | `{new}` |", manual)
+            versions = "1" if last == "1" else "1 and 2"
+            self.assertRegex(self.MANUAL, rf"\| .*{who}.* \| `{option.replace('/', '.')}` \| `{new}` \| `{old}` in {versions} \|")
 
-    def test_version_3_is_only_its_table_which_the_manual_has(self):
-        rows = (ROOT / "core/protocols/machine_defaults.def").read_text()
-        table = re.findall(r'^\{"(.*?)", "(.*?)", ".*?", "(.*?)"', rows, re.M)
-        manual = (ROOT / "web/manual/reference/machines.md").read_text()
-        shop = {**json.loads((ROOT / "scenarios/templates/shop.json").read_text()), "until": "10s"}
-        words = []
-        for role, field, value in table:
-            self.assertIn(f"| `{role}` | `{field.replace('/', '.')}` | `{value}` |", manual)
-            words += [f"--set=/nodes/{i}/{field}={value}" for i, node in enumerate(shop["nodes"]) if node["role"] == role]
-        options = (ROOT / "core/protocols/version_3_defaults.def").read_text()
-        for role, option, value in re.findall(r'^\{"(.*?)", "(.*?)", ".*?", "(.*?)"', options, re.M):
-            self.assertRegex(manual, rf"\| .*`{role}`.* \| `{option}` \|.*\| `{value}`")
-            words += [f"--set=/nodes/{i}/config/{option}={value}" for i, node in enumerate(shop["nodes"]) if node["role"] == role]
-        self.assertEqual(run({**shop, "version": 2}, *words).hash, run({**shop, "version": 3}).hash)
-        self.assertNotEqual(run({**shop, "version": 2}).hash, run({**shop, "version": 3}).hash)
+    def test_version_2_is_only_its_table_and_the_machines_that_the_manual_has(self):
+        machines = re.findall(r"^\| `([a-z_.]+)` \| `cpu\.(\w+)` \| `(\w+)` \|", self.MANUAL, re.M)
+        self.assertGreater(len(machines), 5)
+        words = self.settings(2, 1)
+        for role, field, value in machines:
+            reference = next(page.read_text() for page in ROOT.glob("core/protocols/*/reference.md") if f"Role `{role}`" in page.read_text())
+            self.assertRegex(reference, f"Its machine has .*`cpu/{field}={value}`")
+            words += [f"--set=/nodes/{i}/cpu/{field}={value}" for i, node in enumerate(self.SHOP["nodes"]) if node["role"] == role]
+        self.assertEqual(self.hash_in(2, *words), self.hash_in(3))
+        self.assertNotEqual(self.hash_in(2), self.hash_in(3))
 
     def test_an_answer_names_the_old_default_that_decides_it(self):
         cases = {"cpu/scheduling": system(users(70), service(WORK), until="100s"),

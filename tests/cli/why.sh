@@ -83,7 +83,7 @@ status 0 "$NETSPLIT" run "$work/minority.json"
 trouble=$(sed -n 's/^  DOWN: c: \(no request succeeded, since [^,]*\).*/\1/p' "$work/out")
 [ -n "$trouble" ] || fail "run says: $(cat "$work/out")"
 status 1 "$NETSPLIT" why "$work/minority.json" --require healthy --format json
-says out "Health: down: c: $trouble."
+says out "The run is down for c: $trouble."
 status 0 "$NETSPLIT" cure "$work/minority.json" --seeds 2
 says out "0 of 2  down"
 status 0 "$NETSPLIT" export "$work/minority.json" --as postmortem

@@ -72,7 +72,7 @@ struct SilentStore {
 
 std::uint64_t count_requests() {
   constexpr std::string_view kScenario =
-      R"({"version": 1, "nodes": [{"name": "s1", "role": "raft.server"}, {"name": "c1", "role": "kv.client"}]})";
+      R"({"version": 3, "nodes": [{"name": "s1", "role": "raft.server"}, {"name": "c1", "role": "kv.client"}]})";
   WorldSpec spec = std::get<Scenario>(load_scenario(kScenario, "own store")).spec;
   spec.roles[0] = Role::of(SilentStore{});
   spec.monitors.clear();

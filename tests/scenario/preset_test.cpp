@@ -11,6 +11,7 @@
 #include "core/edit/knobs.h"
 #include "core/edit/parts.h"
 #include "core/protocols/catalog.h"
+#include "core/protocols/version_defaults.h"
 #include "core/scenario/fields/read_fields.h"
 #include "core/search/cure/candidates.h"
 #include "core/search/trial.h"
@@ -37,8 +38,36 @@ TEST_CASE("a preset gives the same role as its options written out") {
     const auto written = find_role(preset.role)->draft();
     ReadContext context;
     read_options(std::get<JsonTree>(tree).root(), "", context, [&](Options& o) { written->options(o); });
-    CHECK((written->build() == draft_like(*find_role(preset.role), preset.product)->build()));
+    CHECK((written->build() == draft_like(*find_role(preset.role), preset.product, kScenarioVersion)->build()));
   }
+}
+
+TEST_CASE("the structs have the newest defaults, and each row of an old version differs from them") {
+  const auto role_with = [](std::string_view role, const Datum& config) {
+    const auto tree = JsonTree::parse(json_of(config));
+    const auto draft = find_role(role)->draft();
+    ReadContext context;
+    read_options(std::get<JsonTree>(tree).root(), "", context, [&](Options& o) { draft->options(o); });
+    return draft->build();
+  };
+  CHECK(old_defaults(kScenarioVersion).empty());
+  REQUIRE(old_defaults(1).size() > old_defaults(2).size());
+  for (const OldDefault& old : old_defaults(1)) {
+    const UnrealisticDefault& row = old.setting;
+    if (!find_role(row.role)) continue;  // It is a field of every node, or this program lacks the family.
+    INFO(row.role << " " << row.option);
+    const auto with = [&](std::string_view value) {
+      Datum config = Datum::map();
+      if (row.option == "loop") config.set("rate", 5);
+      if (row.option == "patience") config.set("timeout", "20s");
+      if (!value.empty()) config.set(row.option, typed_datum(value));
+      return role_with(row.role, config);
+    };
+    CHECK((with(row.real_value) == with({})));
+    CHECK_FALSE((with(row.value) == with({})));
+  }
+  CHECK(HostSpec{}.scheduling == CpuScheduling::per_request);
+  CHECK(HostSpec{}.transport == Transport::by_role);
 }
 
 TEST_CASE("sliders, lines and cures begin at a preset's values") {

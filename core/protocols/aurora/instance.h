@@ -37,8 +37,8 @@ struct InstanceConfig {
   std::int64_t lsn_allocation_limit = kAllocationLimit;
   Duration apply_delay = ms(10);
   Duration max_replica_lag = 60s;
-  Distribution statement_cost;
-  bool autocommit = false;
+  Distribution statement_cost = Distribution::constant(us(200));
+  bool autocommit = true;
   std::uint32_t cores = 1;  ///< Of its host.
   InstanceMutation mutation = InstanceMutation::none;
   void options(Options& o);

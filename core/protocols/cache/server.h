@@ -30,7 +30,7 @@ struct WarmSet {
 struct ServerConfig {
   std::int64_t capacity = 100'000;
   Eviction eviction = Eviction::lru;
-  Duration work = us(10);
+  Duration work = us(25);
   std::int64_t warm_keys = 0;
   Duration max_staleness = 5s;
   Mutation mutation = Mutation::none;

@@ -45,6 +45,7 @@ constexpr std::array kRoles{
               .glyph = "server",
               .contract = "service",
               .draft = &make_draft<Edge>,
+              .machine = "cpu/service_time=4us",
               .requests = kEdgeRequests,
               .mutations = kEdgeMutations,
               .monitors = &PromiseMonitor::monitors,

@@ -58,6 +58,7 @@ constexpr std::array kRoles{
               .glyph = "queue",
               .contract = "log",
               .draft = &make_draft<Broker>,
+              .machine = "cpu/service_time=70us cpu/per_kilobyte=7us",
               .process = &kLifeHooks<Broker>,
               .requests = kBrokerRequests,
               .mutations = kBrokerMutations,

@@ -40,7 +40,7 @@ void Client::start(Outbox& out) {
 }
 
 std::optional<ConfigProblem> Client::problem_of_change(const Config& next) const {
-  if (config.loop == Config::Loop::closed && next.rate != config.rate)
+  if (config.loop != Config::Loop::open && next.rate != config.rate)
     return ConfigProblem{"rate", R"(found it for a closed loop, expected "think_time")"};
   if (config.loop == Config::Loop::open && next.think_time != config.think_time)
     return ConfigProblem{"think_time", R"(found it for an open loop, expected "rate")"};

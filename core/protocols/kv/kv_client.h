@@ -21,10 +21,10 @@
 namespace netsplit::kv {
 
 struct ClientConfig {
-  enum class Loop : std::uint8_t { open, closed, by_rate };  ///< Reading the options replaces `by_rate`.
+  enum class Loop : std::uint8_t { open, closed, by_rate };  ///< `by_rate` is closed until a rate is read.
   enum class Keys : std::uint8_t { uniform, zipf, hot };
   std::vector<NodeId> servers;
-  Loop loop = Loop::closed;
+  Loop loop = Loop::by_rate;
   Rate rate = 100;
   std::int64_t clients = 1;
   std::int64_t max_in_flight = 10'000;

@@ -47,6 +47,7 @@ constexpr std::array kRoles{
               .glyph = "queue",
               .contract = "queue",
               .draft = &make_draft<Broker>,
+              .machine = "cpu/service_time=75us",
               .process = &kBrokerProcess,
               .requests = kBrokerRequests,
               .mutations = kBrokerMutations,

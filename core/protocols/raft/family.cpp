@@ -41,6 +41,7 @@ constexpr std::array kRoles{
               .glyph = "server",
               .contract = "kv",
               .draft = &make_draft<Server>,
+              .machine = "cpu/service_time=100us",
               .process = &kRaftProcess,
               .requests = kRaftRequests,
               .mutations = kRaftMutations,

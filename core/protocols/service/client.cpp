@@ -17,6 +17,8 @@ namespace {
 constexpr Label kClientDue{"due"};
 constexpr Label kArrive{"arrive"};
 
+constexpr Duration kUsualPatience = 10s;
+
 bool has_arrivals(const ClientConfig& config) { return config.rate > 0 || !config.gaps.is_zero(); }
 
 }  // namespace
@@ -83,8 +85,7 @@ void ClientConfig::options(Options& o) {
   o.duration("start", start, 0s, kLongest, "When it begins.");
   o.duration("stop", stop, 0s, kLongest, "When it stops beginning new requests.");
   call.options(o);
-  if (o.reading() && patience == Duration::zero())
-    patience = std::max(ClientConfig{}.patience, call.attempts * call.timeout);
+  if (o.reading() && patience == Duration::zero()) patience = std::max(kUsualPatience, call.attempts * call.timeout);
   balance.options(o);
   offer_mutations(o, mutation, kServiceClientMutations);
 }

@@ -62,7 +62,7 @@ struct ClientConfig {
   bool check_reads = false;
   std::vector<MixEntry> mix;
   std::int64_t bytes = 200;
-  Duration patience = 10s;
+  Duration patience{};  ///< Reading the options replaces zero.
   Objective objective;
   std::int64_t most = 0;
   Duration start{};

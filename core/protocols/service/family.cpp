@@ -72,6 +72,7 @@ constexpr std::array kRoles{
               .glyph = "balancer",
               .contract = "service",
               .draft = &make_draft<LoadBalancer>,
+              .machine = "cpu/service_time=70us",
               .process = &kBalancerProcess,
               .requests = kLoadBalancerRequests,
               .problem = &problem_of,

@@ -29,7 +29,7 @@ struct LoadBalancerConfig {
   Duration check_every{};  ///< 0: no health checks
   Duration check_timeout = 1s;
   bool check_after_timeout = false;
-  bool check_queues = false;
+  bool check_queues = true;
   std::int64_t unhealthy_after = 3;
   std::int64_t healthy_after = 2;
   std::string check_path;  ///< Empty: a check only asks whether the process answers.

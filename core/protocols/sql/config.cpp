@@ -64,6 +64,8 @@ ServerConfig ServerConfig::of(Product product) {
   c.engine.product = product;
   c.engine.max_connections = 1'000;
   c.engine.default_isolation = database::Level::read_committed;
+  c.engine.statement_cost = Distribution::constant(us(product == Product::postgres ? 100 : 200));
+  c.engine.autocommit = true;
   if (product == Product::postgres) return c;
   c.engine.default_isolation = database::Level::repeatable_read;
   c.engine.lock_timeout = 50s;

@@ -17,7 +17,7 @@ struct JaegerConfig {
   std::int64_t target_samples_per_second = 1;
   Ratio initial_sampling_probability{Ratio::kOne / 1000};
   Duration calculation_interval = 1min;
-  bool random_trace_ids = false;
+  bool random_trace_ids = true;
   JaegerMutation mutation = JaegerMutation::none;
   void options(Options& o);
   bool operator==(const JaegerConfig&) const = default;

@@ -2,10 +2,12 @@
 
 #include <utility>
 
+#include "core/protocols/catalog.h"
 #include "core/protocols/version_defaults.h"
 #include "core/scenario/document/document.h"
 #include "core/scenario/fields/read_fields.h"
 #include "core/text/patch.h"
+#include "core/text/words.h"
 
 namespace netsplit {
 namespace {
@@ -13,9 +15,9 @@ namespace {
 constexpr Duration kFurthestOffset = std::chrono::hours{24};
 constexpr std::string_view kSchedulingNames[] = {"per_event", "per_request"};
 
-void set_host_default(HostSpec& host, const UnrealisticDefault& changed) {
+void set_host_default(HostSpec& host, std::string_view path, std::string_view value) {
   Datum fields;
-  apply_edit(fields, Edit::set('/' + std::string(changed.option), changed.real_value));
+  apply_edit(fields, Edit::set('/' + std::string(path), value));
   ReadContext context;
   read_object(tree_or_refusal(fields).root(), "", context, [&](Fields& f) { host_fields(f, host); });
 }
@@ -128,15 +130,17 @@ void host_fields(Fields& f, HostSpec& h) {
 
 HostSpec default_host(std::uint64_t version) {
   HostSpec host;
-  for (const UnrealisticDefault& changed : changed_defaults(version))
-    if (changed.role.empty()) set_host_default(host, changed);
+  for (const OldDefault& old : old_defaults(version))
+    if (old.setting.role.empty()) set_host_default(host, old.setting.option, old.setting.value);
   return host;
 }
 
 void add_role_defaults(HostSpec& host, std::uint64_t version, const ScenarioDocument& document) {
-  for (const UnrealisticDefault& changed : machine_defaults(version))
-    if (changed.role == host.role_name && !document.written("/defaults/" + std::string(changed.option)))
-      set_host_default(host, changed);
+  if (version < kFirstVersionWithRoleMachines) return;
+  for (const std::string_view setting : words_in(find_role(host.role_name)->machine)) {
+    const std::vector<std::string_view> sides = words_in(setting, "=");
+    if (!document.written("/defaults/" + std::string(sides[0]))) set_host_default(host, sides[0], sides[1]);
+  }
 }
 
 }  // namespace netsplit

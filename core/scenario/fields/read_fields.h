@@ -7,6 +7,7 @@
 #include "core/protocols/file_option.h"
 #include "core/protocols/importer.h"
 #include "core/protocols/system_description.h"
+#include "core/protocols/version_defaults.h"
 #include "core/scenario/fields/directory.h"
 #include "core/scenario/fields/fields.h"
 #include "core/text/json_tree.h"
@@ -20,7 +21,7 @@ struct ReadContext {
   std::vector<PendingOptions> role_options;  ///< one for each entry of nodes
   std::vector<Mention>* mentions = nullptr;  ///< if not null, receives each reference to nodes
   ReadField* recorded = nullptr;             ///< if not null, receives the fields of the object that is being read
-  std::uint64_t version = 1;                 ///< of the scenario, which chooses the defaults
+  std::uint64_t version = kScenarioVersion;  ///< of the scenario, which chooses the defaults
 };
 
 /// Reads one JSON object as `visit` declares it: first all names are compared, then the values are read.

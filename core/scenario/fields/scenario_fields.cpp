@@ -258,8 +258,8 @@ void about_fields(Fields& f, ScenarioDraft& d) {
   f.text("$schema", schema, 2000, "Where an editor finds the JSON Schema of this format. It does not change the run.");
   f.required("version");
   f.whole("version", d.context.version, 1, kScenarioVersion,
-          "Which defaults hold. Write 3 for realistic CPUs, connections and costs. The defaults on these pages are "
-          "those of version 1.");
+          "Write 3, which has the defaults on these pages. Versions 1 and 2 have less realistic CPUs, connections and "
+          "costs.");
   f.text("title", s.title, 80, "A short name for people to read.");
   f.text("summary", s.summary, 600, "What it shows, in one or two sentences.");
   f.text("topic", s.topic, 40, "The topic under which the gallery lists it.");

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/protocols/version_defaults.h"
 #include "core/scenario/fields/read_fields.h"
 #include "core/sim/command.h"
 #include "core/sim/machine/process.h"
@@ -29,7 +30,7 @@ struct WrittenConfigs {
   std::vector<std::uint64_t> sizes;  ///< Likewise: its config_size.
   std::vector<std::size_t> entries;  ///< By node.
   std::vector<Role> roles;           ///< As they were loaded.
-  std::uint64_t version = 1;
+  std::uint64_t version = kScenarioVersion;
 
   ConfigUpdate update(NodeId node, const Role& role, const ConfigChanges& changes) const;
 };

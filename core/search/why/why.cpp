@@ -192,14 +192,9 @@ void Inquiry::explain() {
       explanations_.push_back({broken.claim, broken.at, broken.record, {told_breach(broken), std::move(same)}});
     }
   }
-  verdict_ = verdict_for(VerdictFor::people);
-}
-
-std::vector<std::string> Inquiry::verdict_for(VerdictFor reader) const {
-  std::vector<std::string> lines = verdict_lines(evidence_.trial(), defaults_->lines(), reader);
+  verdict_ = verdict_lines(evidence_.trial(), defaults_->lines());
   if (unexplained_ > 0)
-    lines.push_back(fmt::format("Later periods of trouble that are not explained here: {}.", unexplained_));
-  return lines;
+    verdict_.push_back(fmt::format("Later periods of trouble that are not explained here: {}.", unexplained_));
 }
 
 bool Inquiry::advance(std::uint64_t events) {
@@ -239,7 +234,7 @@ std::string Inquiry::json(Require require) const {
   JsonText json;
   json.object().put("scenario", evidence_.scenario().name).put("seed", evidence_.scenario().seed);
   json.put("assessment", assess(evidence_.trial()).json(require)).array("verdict");
-  for (const std::string& line : verdict_for(VerdictFor::programs)) json.put({}, line);
+  for (const std::string& line : verdict_) json.put({}, line);
   json.end();
   if (!defaults_->empty()) json.put("rests_on", defaults_->json());
   json.array("why");

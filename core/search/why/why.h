@@ -69,7 +69,6 @@ class Inquiry {
   void begin_replays();
   bool advance_episodes(std::uint64_t events);
   void explain();
-  std::vector<std::string> verdict_for(VerdictFor reader) const;
 
   Evidence evidence_;
   int runs_per_episode_;

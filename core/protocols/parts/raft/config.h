@@ -34,8 +34,8 @@ enum class Mutation : std::uint8_t {
 };
 
 struct ShutdownConfig {
-  bool transfers_leadership = false;
-  /// The explorer orders states by their hashes, so its recorded counts hold only while the default adds nothing.
+  bool transfers_leadership = true;
+  /// The explorer orders states by their hashes, so its recorded counts hold only while `false` adds nothing.
   void hash_into(Hasher& h) const {
     if (transfers_leadership) h.add(1);
   }

@@ -47,8 +47,8 @@ void ServiceConfig::common_options(Options& o) {
          "Operations with steps of their own, chosen by a request's path. With routes but no `steps`, a request for "
          "another path is denied, as with a 404.");
   o.integer("concurrency", concurrency, 0, 100'000,
-            "How many requests it works on at once; 0 means no limit. In scenario version 1, give the host one core "
-            "more than that, to turn away the others.");
+            "How many requests it works on at once; 0 means no limit. With `cpu.scheduling: per_event`, give the host "
+            "one core more than that, to turn away the others.");
   o.integer("queue", queue, 0, 1'000'000,
             "How many requests may wait for their turn. Further ones are turned away at once.");
   o.duration("queue_time", queue_time, 0s, 24h,
