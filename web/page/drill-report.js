@@ -111,7 +111,8 @@
     return [make("section", { id: "drill-findings" }, tools,
       ...gaps.length ? [make("article", { className: "warning" }, make("h3", {}, tr("Could change the answer")), make("ul", { className: "drill-lines" }, ...gaps))] : [],
       ...shown.causes.map((cause) => causeOf(cause.map((i) => shown.findings[i]), actions)),
-      ...section(tr("Warnings"), shown.warnings, true), ...section(tr("Depends on your programs"), shown.thresholds.map(({ text }) => text), shown.complete && !shown.findings.length),
+      ...section(tr("Warnings"), shown.warnings, true), ...section(tr("Excused"), shown.excuses.lines, true),
+      ...section(tr("Depends on your programs"), shown.thresholds.map(({ text }) => text), shown.complete && !shown.findings.length),
       ...section(tr("Advice on your files"), shown.advice),
       ...section(tr("Faults in this drill"), shown.tried.flatMap(({ faults }) => faults)),
       ...section(tr("Assumed"), shown.assumed, shown.complete && !shown.findings.length), ...section(tr("Files"), files)), ...pictureOf(shown, actions)];

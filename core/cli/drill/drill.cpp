@@ -174,6 +174,7 @@ std::optional<drill::AcceptedRisks> accepted_risks(const DrillRequest& request, 
     if (!take_or_report(path, read_user_file(path), text) ||
         !take_or_report(path, drill::read_accepted_risks(text), risks))
       return std::nullopt;
+  risks.file = path;
   risks.fail_on = drill::level_named(request.fail_on);
   if (request.baseline.empty()) return risks;
   const std::optional<std::string> report = read_file(request.baseline, drill::kLongestBaseline);

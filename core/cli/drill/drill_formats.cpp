@@ -154,6 +154,7 @@ std::string drill_junit(const drill::Report& report, std::string_view page) {
         add(sort.kind, fault, "", "");
     }
   std::string assumed;
+  for (const std::string& line : report.excused()) assumed += fmt::format("excused: {}\n", xml_of(line));
   for (const std::string& line : report.assumed()) assumed += fmt::format("assumed: {}\n", xml_of(line));
   return fmt::format(
       "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n"
@@ -170,8 +171,13 @@ std::string drill_sarif(const drill::Report& report, std::string_view page, std:
   std::set<std::string_view> rules;
   for (const SarifResult& result : results)
     if (rules.insert(result.rule).second) put_sarif_rule(json, result);
-  json.end().end().end().array("invocations").object().put("executionSuccessful", report.complete).end().end();
-  json.array("results");
+  json.end().end().end().array("invocations").object().put("executionSuccessful", report.complete);
+  json.array("toolConfigurationNotifications");
+  for (const std::string& line : report.excused()) {
+    put_sarif_text(json.object().put("level", "note"), "message", line);
+    json.end();
+  }
+  json.end().end().end().array("results");
   for (const SarifResult& result : results) {
     json.break_line().object().put("ruleId", result.rule).put("level", drill::level_word(result.level));
     put_sarif_text(json, "message", fmt::format("{}. {}", result.problem, result.help));

@@ -93,6 +93,7 @@ std::vector<Section> last_sections(const drill::Report& report, bool verbose) {
   std::vector<std::string> assumed = report.assumed(verbose ? ReportLevel::info : ReportLevel::warning);
   assumed.erase(assumed.begin(), assumed.begin() + std::ssize(report.left_out));
   std::vector<Section> sections = without_empty({{"Warnings", report.warnings},
+                                                 {"Excused", report.excused()},
                                                  {"Depends on your programs", report.threshold_lines(verbose)},
                                                  {"Advice on your files", advice::summary_lines(report.input.findings)},
                                                  {"Tried", verbose ? tried_lines(report) : std::vector<std::string>()},

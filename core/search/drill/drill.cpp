@@ -9,6 +9,7 @@
 
 #include "core/base/sort_stably.h"
 #include "core/link/link.h"
+#include "core/search/drill/acceptance.h"
 #include "core/search/drill/diff.h"
 #include "core/search/drill/edits.h"
 #include "core/search/drill/namespaces.h"
@@ -94,60 +95,28 @@ std::vector<Report::Tried> tried_in(const Plan& plan) {
   return tried;
 }
 
-/// A baseline of a drill that checked nothing would let every change pass, so it counts only if something `is_drilled`.
-void add_gap(const Unknown& unknown, const AcceptedRisks& risks, bool is_drilled, Report& report) {
-  const std::string id = unknown.name.empty() ? unknown_id(unknown.clause) : std::string(kUnknownPrefix) + unknown.name;
-  if (std::any_of(report.gaps.begin(), report.gaps.end(), [&](const Report::Gap& gap) { return gap.id == id; })) return;
-  const bool accepted =
-      (is_drilled && (risks.baseline.contains(id) || risks.baseline.contains(risks.as_written(id)))) ||
-      std::any_of(risks.risks.begin(), risks.risks.end(),
-                  [&](const AcceptedRisks::Risk& risk) { return risks.is_about(risk, id); });
-  report.gaps.push_back({id, unknown.clause, accepted});
-  if (!accepted) report.unknown.push_back(fmt::format("{} [{}]", unknown.clause, id));
+std::string link_to_run(const FoundWeakness& finding, const Plan& plan) {
+  const Script& script = plan.slices[finding.task.script].script;
+  const DrillFault& fault = script.faults[finding.task.fault];
+  const auto loaded = load_with(script, fault, {.seed = finding.task.seed});
+  const auto* scenario = std::get_if<Scenario>(&loaded);
+  if (!scenario) return {};
+  return encode_link({.scenario_text = scenario->text,
+                      .seed = finding.task.seed,
+                      .at = script.settled - 1s,
+                      .reached = finding.end,
+                      .records_hash = finding.records_hash},
+                     *scenario);
 }
 
-/// A change that cures an outage may leave a less likely one, as a second replica may share the node of the first. That is no new harm.
-bool is_rest_of_known_error(const FoundWeakness& finding, const Row& row, const std::vector<FoundWeakness>& findings,
-                            const AcceptedRisks& risks) {
-  if (row.level == ReportLevel::error || !finding.has_run() || finding.weakness.loses_data || row.length == Duration{})
-    return false;
-  const std::string subject = ':' + finding.weakness.subject;
-  return std::any_of(risks.baseline.begin(), risks.baseline.end(), [&](const auto& known) {
-    const auto is_same = [&](const FoundWeakness& each) { return each.weakness.id() == known.first; };
-    return known.first.ends_with(subject) && known.second.level == ReportLevel::error &&
-           known.second.length > Duration{} && risks.is_in_baseline(known.first, {row.level, row.length}) &&
-           std::none_of(findings.begin(), findings.end(), is_same);
-  });
-}
-
-void warn_of_exceeded_limit(const FoundWeakness& finding, const AcceptedRisks& risks, Report& report) {
-  const std::string id = finding.weakness.id();
-  for (const AcceptedRisks::Risk& risk : risks.risks)
-    if (risk.up_to && risks.is_about(risk, id))
-      return report.warnings.push_back(
-          finding.may_last
-              ? fmt::format("{} is not accepted: it lasts until the fault is repaired, so no up_to covers it.", id)
-              : fmt::format("{} is not accepted: it lasts longer than up_to, which is {}.", id,
-                            format_duration(*risk.up_to)));
-}
-
-void warn_of_unused_lines(const AcceptedRisks& risks, std::span<const FoundWeakness> findings, Report& report) {
-  const auto any = [](const auto& list, const auto& test) { return std::any_of(list.begin(), list.end(), test); };
-  for (const AcceptedRisks::Risk& risk : risks.risks)
-    if (const auto is_named = [&](const auto& each) { return risks.is_about(risk, each.id); };
-        !any(report.rows, is_named) && !any(report.gaps, is_named) &&
-        !any(findings, [&](const FoundWeakness& each) { return each.accepted == &risk; }) &&
-        !any(report.input.findings, [&](const advice::Finding& each) { return risks.is_about(risk, each.id()); }))
-      report.warnings.push_back(fmt::format("The accepted risk {} matches no finding.", risk.id));
-  std::vector<std::string_view> missing;
-  for (const Override& stated : risks.statements)
-    if (const auto is_named = [&](const auto& each) { return each.name == stated.subject; };
-        !stated.subject.empty() && !any(report.application.workloads, is_named) &&
-        !any(report.application.services, is_named))
-      missing.push_back(stated.subject);
-  if (!missing.empty())
-    report.warnings.push_back(fmt::format("These have a stated kind or purpose, and are in none of the files: {}.",
-                                          fmt::join(missing, ", ")));
+Excuses excuses_of(const AcceptedRisks& risks, const Pass& first, std::span<const FoundWeakness> findings) {
+  Excuses excuses{risks.file, risks.tolerated, risks.risks, risks.statements.size(), first.sources.overrides};
+  if (risks.tolerance() == Duration{}) return excuses;
+  for (const FoundWeakness& strict : first.findings_without_tolerance())
+    if (std::none_of(findings.begin(), findings.end(),
+                     [&](const FoundWeakness& each) { return each.weakness.id() == strict.weakness.id(); }))
+      excuses.tolerated.push_back({strict.weakness.id(), row_of(strict).sentence()});
+  return excuses;
 }
 
 }  // namespace
@@ -157,7 +126,7 @@ DrillSearch::~DrillSearch() = default;
 
 Expected<std::unique_ptr<DrillSearch>> DrillSearch::begin(Sources sources, AcceptedRisks risks) {
   sources.overrides.insert(sources.overrides.begin(), risks.statements.begin(), risks.statements.end());
-  if (!risks.risks.empty() || !risks.baseline.empty() || !sources.overrides.empty())
+  if (!risks.risks.empty() || risks.earlier_excuses || !sources.overrides.empty())
     risks.written_names = drill::written_names(sources);
   risks.statements = with_deployed_names(risks.statements, risks.written_names);
   sources.overrides = with_deployed_names(sources.overrides, risks.written_names);
@@ -182,12 +151,14 @@ const Round* DrillSearch::round() const {
     case Stage::faults: return &passes_.back()->round;
     case Stage::cures: return &cures_->round();
     case Stage::pages: return &paging_->round();
+    case Stage::excuses: return &unexcused_->round;
     default: return nullptr;
   }
 }
 
 std::string_view DrillSearch::activity() const {
   if (stage_ == Stage::faults) return passes_.size() == 1 ? "trying faults" : "testing fixes";
+  if (stage_ == Stage::excuses) return "trying faults with the baseline's assumptions";
   return stage_ == Stage::cures ? "looking for fixes" : "checking alerts";
 }
 
@@ -202,6 +173,8 @@ void DrillSearch::take(RunResult result) {
     passes_.back()->take(round()->tasks[task], std::move(result));
   else if (stage_ == Stage::cures)
     cures_->take(task, result);
+  else if (stage_ == Stage::excuses)
+    unexcused_->take(round()->tasks[task], std::move(result));
   else
     paging_->take(result);
   end_finished_rounds();
@@ -216,7 +189,9 @@ const Plan& DrillSearch::plan() const { return passes_[0]->plan; }
 void DrillSearch::end_round() {
   taken_ = 0;
   Pass& pass = *passes_.back();
-  if (stage_ == Stage::pages) {
+  if (stage_ == Stage::pages) return begin_check_of_excuses();
+  if (stage_ == Stage::excuses) {
+    if (!unexcused_->deferred.empty()) return unexcused_->resume();
     stage_ = Stage::done;
     return;
   }
@@ -244,6 +219,23 @@ void DrillSearch::end_round() {
   stage_ = Stage::pages;
   paging_ = std::make_unique<PagingTrials>(*passes_[0]);
   warnings_.insert(warnings_.end(), paging_->warnings().begin(), paging_->warnings().end());
+}
+
+/// A new kind or assumption can hide a finding, but to ignore it could hide another, or allow a harmful patch. So both are drilled.
+void DrillSearch::begin_check_of_excuses() {
+  stage_ = Stage::done;
+  auto overrides = other_overrides_of_baseline(risks_, passes_[0]->sources.overrides);
+  if (!overrides) return;
+  Sources sources = passes_[0]->sources;
+  sources.overrides = *std::move(overrides);
+  auto planned = plan_drill(sources);
+  if (const auto* error = std::get_if<InputError>(&planned)) {
+    unchecked_excuses_ = "the files cannot be drilled with the assumptions of the baseline: " + error->line();
+    return;
+  }
+  add_baseline_findings(risks_, std::get<Plan>(planned));
+  unexcused_ = std::make_unique<Pass>(std::move(sources), std::get<Plan>(std::move(planned)), risks_, nullptr);
+  stage_ = Stage::excuses;
 }
 
 /// Goes back to the user's files if some patches have not helped, so that the others are tested, and delivered, without them.
@@ -346,26 +338,38 @@ void DrillSearch::add_fix(const FoundWeakness& finding, Row& row) const {
     row.after_fix += "; " + left->weakness.change.text();
 }
 
-std::string DrillSearch::link_to(const FoundWeakness& finding) const {
-  const Script& script = plan().slices[finding.task.script].script;
-  const DrillFault& fault = script.faults[finding.task.fault];
-  const auto loaded = load_with(script, fault, {.seed = finding.task.seed});
-  const auto* scenario = std::get_if<Scenario>(&loaded);
-  if (!scenario) return {};
-  return encode_link({.scenario_text = scenario->text,
-                      .seed = finding.task.seed,
-                      .at = script.settled - 1s,
-                      .reached = finding.end,
-                      .records_hash = finding.records_hash},
-                     *scenario);
-}
-
 void DrillSearch::add_run(const FoundWeakness& finding, Row& row) const {
   const Task& run = finding.task;
   std::string& link = links_[{run.script, run.fault, run.seed}];
-  if (link.empty()) link = link_to(finding);
+  if (link.empty()) link = link_to_run(finding, plan());
   row.link = link;
   if (paging_) row.page = paging_->page_for(finding);
+}
+
+/// Adds what fails only with the kinds, purposes and assumptions of the baseline.
+void DrillSearch::add_unexcused_findings(Report& report) const {
+  if (!unchecked_excuses_.empty()) add_gap({unchecked_excuses_}, risks_, false, report);
+  if (!unexcused_) return;
+  const std::size_t known_gaps = report.gaps.size();
+  for (const Unknown& each : unexcused_->unknown()) add_gap(each, risks_, true, report);
+  std::vector<std::string> ids;
+  for (const Report::Gap& gap : std::span(report.gaps).subspan(known_gaps))
+    if (!gap.accepted) ids.push_back(gap.id);
+  const std::vector<FoundWeakness> findings = unexcused_->survey.findings();
+  for (const FoundWeakness& finding : findings) {
+    Row row = row_of(finding);
+    compare_with_baseline(finding, findings, risks_, row);
+    const auto fails_anyway = [&](const Row& other) { return other.id == row.id && other.fails; };
+    if (!row.fails || std::any_of(report.rows.begin(), report.rows.end(), fails_anyway)) continue;
+    if (finding.has_run()) row.link = link_to_run(finding, unexcused_->plan);
+    ids.push_back(row.id);
+    std::erase_if(report.rows, [&](const Row& other) { return other.id == row.id; });
+    report.rows.push_back(std::move(row));
+  }
+  if (!ids.empty())
+    report.warnings.push_back(
+        fmt::format("Kinds, purposes or assumptions have changed since the baseline, which does not excuse {}. {}",
+                    fmt::join(ids, ", "), kRenewBaseline));
 }
 
 Report DrillSearch::report() const {
@@ -407,16 +411,16 @@ Report DrillSearch::report() const {
     Row row = row_of(finding);
     add_fix(finding, row);
     if (finding.has_run()) add_run(finding, row);
-    row.in_baseline = risks_.is_in_baseline(row.id, {row.level, row.length}) ||
-                      risks_.is_in_baseline(finding.weakness.former_id, {row.level, row.length}) ||
-                      is_rest_of_known_error(finding, row, findings, risks_);
+    compare_with_baseline(finding, findings, risks_, row);
     if (finding.weakness.prevents_start && (row.accepted || row.in_baseline))
       report.warnings.push_back(fmt::format("Because of {}, no fault was tried on {}.", row.id, row.victim));
-    row.fails = !row.accepted && !row.in_baseline && risks_.fails(row.id, {row.level, row.length});
-    if (row.fails) warn_of_exceeded_limit(finding, risks_, report);
+    if (row.fails) say_why_not_accepted(finding, risks_, report);
     std::erase_if(report.input.findings, [&](const advice::Finding& each) { return each.id() == row.id; });
     report.rows.push_back(std::move(row));
   }
+  report.excuses = excuses_of(risks_, first, findings);
+  warn_of_tolerance(risks_, report.excuses, report.warnings);
+  add_unexcused_findings(report);
   sort_stably(report.rows, [](const Row& a, const Row& b) { return a.fails && !b.fails; });
   if (!report.complete) return report;
   if (!first.deferred.empty())

@@ -40,7 +40,7 @@ class DrillSearch {
   const Sources& patched() const;
 
  private:
-  enum class Stage : std::uint8_t { faults, cures, pages, done };
+  enum class Stage : std::uint8_t { faults, cures, pages, excuses, done };
   explicit DrillSearch(AcceptedRisks risks);
   std::optional<InputError> add_pass(Sources sources);
   void end_finished_rounds();
@@ -49,15 +49,19 @@ class DrillSearch {
   const Row* withdrawn_row(const FoundWeakness& finding) const;
   std::string new_unknown(const FoundWeakness& finding, const Pass& last) const;
   bool try_patches();
+  void begin_check_of_excuses();
+  void add_unexcused_findings(Report& report) const;
   void add_run(const FoundWeakness& finding, Row& row) const;
   void add_fix(const FoundWeakness& finding, Row& row) const;
-  std::string link_to(const FoundWeakness& finding) const;
 
   AcceptedRisks risks_;
   std::vector<std::unique_ptr<Pass>> passes_;  ///< the first has the user's files; each other has more patches
   std::vector<Row> withdrawn_;                 ///< findings whose patches did not help
   std::optional<CureTrials> cures_;
   std::unique_ptr<PagingTrials> paging_;
+  /// The user's files with the kinds, purposes and assumptions of the baseline. Null unless those have changed.
+  std::unique_ptr<Pass> unexcused_;
+  std::string unchecked_excuses_;  ///< why there is no such pass although they have, as a clause
   std::vector<std::string> warnings_;
   mutable std::map<std::tuple<std::size_t, std::size_t, std::uint64_t>, std::string>
       links_;  ///< by script, fault and seed

@@ -136,7 +136,7 @@ void Survey::take(Task task, RunResult result) {
     harm.lasts_with_fault = harm.fault && lasts_with_fault(harm, script.settled);
   }
   for (const Harm& harm : result.harms)
-    if (harm.alarm && !ends_within(harm, risks_.tolerated) && !(harm.fault && happens_anyway(harm, without_fault)))
+    if (harm.alarm && !ends_within(harm, risks_.tolerance()) && !(harm.fault && happens_anyway(harm, without_fault)))
       judge(harm, task, result);
 }
 
@@ -227,11 +227,16 @@ std::vector<FoundWeakness> Survey::findings() const {
       finding.entries = model->application.entries_that_need(finding.weakness.victim);
       finding.hits_entry = is_entry(finding.weakness.victim, model->application);
     }
-    const Harm& harm = finding.worst;
+    const auto covers = [&](const AcceptedRisks::Risk& risk) {
+      return (risks_.is_about(risk, finding.weakness.id()) || risks_.is_about(risk, finding.weakness.former_id)) &&
+             (!risk.up_to || (!finding.may_last && ends_within(finding.worst, *risk.up_to)));
+    };
     for (const AcceptedRisks::Risk& risk : risks_.risks)
-      if ((risks_.is_about(risk, finding.weakness.id()) || risks_.is_about(risk, finding.weakness.former_id)) &&
-          (!risk.up_to || (!finding.may_last && ends_within(harm, *risk.up_to))))
-        finding.accepted = &risk;
+      if (covers(risk)) finding.accepted = &risk;
+    const auto& earlier = risks_.earlier_excuses;
+    finding.has_new_excuse =
+        finding.accepted && earlier && std::none_of(earlier->risks.begin(), earlier->risks.end(), covers);
+    if (finding.has_new_excuse) finding.accepted = nullptr;
   }
   sort_stably(sorted, &ranks_before);
   return sorted;

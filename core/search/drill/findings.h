@@ -28,6 +28,7 @@ struct FoundWeakness {
   std::vector<std::string> claims;   ///< all that were broken
   bool may_last = false;             ///< some of its harm did not end by itself
   const AcceptedRisks::Risk* accepted = nullptr;
+  bool has_new_excuse = false;  ///< a risk would accept it, but none did when the baseline was made
 
   bool hits_entry = false;  ///< no guessed call lies between the users and the victim
 

@@ -70,6 +70,14 @@ void Pass::take(const Task& task, RunResult result) {
   survey.take(task, std::move(result));
 }
 
+std::vector<FoundWeakness> Pass::findings_without_tolerance() const {
+  const AcceptedRisks none;
+  Survey strict(plan, sources, none);
+  for (const auto& of_slice : results_)
+    for (const auto& [task, result] : of_slice) strict.take(task, result);
+  return strict.findings();
+}
+
 std::vector<Unknown> Pass::unknown() const {
   std::vector<Unknown> all;
   for (const auto& [name, clause] : plan.unjudged) all.push_back({clause, {}, name});

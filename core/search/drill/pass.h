@@ -17,6 +17,8 @@ struct Pass {
   /// REQUIRES: the results come in the order of the round's tasks.
   void take(const Task& task, RunResult result);
   std::vector<Unknown> unknown() const;
+  /// What its runs so far would have found if nothing were tolerated or accepted.
+  std::vector<FoundWeakness> findings_without_tolerance() const;
   /// Makes a new round of the deferred tasks.
   void resume();
 

@@ -174,6 +174,11 @@ std::vector<std::string> Report::assumed(ReportLevel least) const {
   return lines;
 }
 
+std::vector<std::string> Report::excused() const {
+  const auto accepted = std::count_if(rows.begin(), rows.end(), [](const Row& row) { return row.accepted; });
+  return excuses.lines(static_cast<std::size_t>(accepted) + accepted_gaps);
+}
+
 std::vector<std::string> Report::threshold_lines(bool all) const {
   std::vector<Threshold> sorted = thresholds;
   std::stable_sort(sorted.begin(), sorted.end(), [](const Threshold& a, const Threshold& b) {
@@ -199,6 +204,7 @@ std::string Report::summary() const {
   std::map<std::string_view, std::size_t> passing;
   for (const Row& row : rows)
     if (!row.fails) ++passing[row.accepted ? "accepted" : row.in_baseline ? kKnown : level_word(row.level)];
+  if (!excuses.tolerated.empty()) passing["tolerated"] = excuses.tolerated.size();
   std::vector<std::string> counts;
   for (const auto& [word, count] : passing)
     counts.push_back(word == "note" || word == "warning" ? counted(count, word) : fmt::format("{} {}", count, word));
@@ -239,7 +245,9 @@ std::string report_json(const Report& report, ShownDiff shown, const JsonText* l
     json.break_line().object().put("id", gap.id).put("text", gap.clause).put("accepted", gap.accepted).end();
   put_application(json.end(), report.application);
   put_inventory(json, report.inventory);
-  put_thresholds(json, report.thresholds);
+  report.excuses.put_fields(json.break_line().object("excuses"));
+  put_texts(json, "lines", report.excused());
+  put_thresholds(json.end(), report.thresholds);
   if (layout) json.put("layout", *layout);
   json.array("tried");
   for (const Report::Tried& sort : report.tried) {

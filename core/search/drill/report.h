@@ -6,7 +6,7 @@
 
 #include "core/protocols/application.h"
 #include "core/protocols/drill.h"
-#include "core/search/drill/risks.h"
+#include "core/search/drill/excuses.h"
 #include "core/timeline/assessment.h"
 
 // What a drill came to, in words. The manual describes the formats.
@@ -90,6 +90,8 @@ struct Report {
   Application application = {};
   std::vector<Threshold> thresholds = {};
   FileInventory inventory = {};
+  Excuses excuses = {};
+  std::size_t accepted_gaps = 0;  ///< by the file, and not by the baseline
 
   /// How many rows make the drill fail.
   std::size_t findings() const;
@@ -99,6 +101,8 @@ struct Report {
   search::Status verdict() const { return assessment().status(); }
   /// What was left out, the assumptions of at least this level, and then the notes.
   std::vector<std::string> assumed(ReportLevel least = ReportLevel::info) const;
+  /// As Excuses::lines.
+  std::vector<std::string> excused() const;
   /// For each effect of a slow start the lowest threshold, or with `all` every threshold.
   std::vector<std::string> threshold_lines(bool all) const;
   /// "2 findings in 41 faults with 3 seeds each"

@@ -6,6 +6,7 @@
 #include <fmt/ranges.h>
 
 #include "core/base/hash.h"
+#include "core/search/drill/excuses.h"
 #include "core/text/document.h"
 #include "core/text/plain_text.h"
 #include "core/text/words.h"
@@ -139,6 +140,10 @@ std::string AcceptedRisks::as_written(const std::string& id) const {
   return written == written_names.end() ? id : id.substr(0, begin) + written->second + id.substr(end);
 }
 
+Duration AcceptedRisks::tolerance() const {
+  return earlier_excuses ? std::min(tolerated, earlier_excuses->tolerated) : tolerated;
+}
+
 bool AcceptedRisks::is_in_baseline(const std::string& id, Gravity now) const {
   auto known = baseline.end();
   for (const std::string& name : {id, as_written(id)})
@@ -190,6 +195,7 @@ std::optional<InputError> read_baseline(std::string_view report, AcceptedRisks& 
                           std::clamp(Duration{finding["length_ns"].integer()}, Duration{}, Duration{24h})});
   for (const Cursor& gap : root["not_judged"].items()) ids.emplace(gap["id"].text(), Gravity{});
   into.earlier_files = earlier_files_in(root);
+  into.earlier_excuses = earlier_excuses_in(root);
   return std::nullopt;
 }
 

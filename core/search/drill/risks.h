@@ -39,14 +39,25 @@ struct AcceptedRisks {
     std::string because;
     bool names(std::string_view finding) const;
   };
+  /// What excused findings when the baseline was made.
+  struct EarlierExcuses {
+    Duration tolerated{};
+    std::vector<Risk> risks = {};
+    std::vector<Override> overrides = {};
+    /// Reports up to release 1.1 list no excuses. Then `tolerated` is the most that it can have been, `risks` has the ids that were
+    /// accepted, and `overrides` has each kind and purpose, stated or not.
+    bool is_inferred = false;
+  };
   Duration tolerated{};  ///< a disruption that ends within this time is no finding
   std::vector<Risk> risks;
   std::vector<Override> statements = {};  ///< kinds and purposes
 
   // From the command line.
+  std::string file = kRisksFile;
   ReportLevel fail_on = ReportLevel::error;
   std::map<std::string, Gravity> baseline = {};  ///< by id
   EarlierFiles earlier_files = {};
+  std::optional<EarlierExcuses> earlier_excuses = {};  ///< nothing without a baseline
 
   /// From the files: an id may have the name on the right in place of that on the left. See written_names().
   std::map<std::string, std::string> written_names = {};
@@ -54,6 +65,8 @@ struct AcceptedRisks {
   /// The id with its object's name as the file has it.
   std::string as_written(const std::string& id) const;
   bool is_about(const Risk& risk, const std::string& id) const { return risk.names(id) || risk.names(as_written(id)); }
+  /// `tolerated`, but no more than the baseline tolerated.
+  Duration tolerance() const;
   /// False if its level has risen, or its harm has more than doubled and grown by a minute.
   bool is_in_baseline(const std::string& id, Gravity now) const;
   /// For a finding that is not accepted.
@@ -67,7 +80,7 @@ std::string with_application(std::string file, const Application& application);
 
 inline constexpr std::size_t kLongestBaseline = 256 * 1024 * 1024;
 
-/// Sets `baseline` and `earlier_files` from a report in JSON.
+/// Sets `baseline`, `earlier_files` and `earlier_excuses` from a report in JSON.
 std::optional<InputError> read_baseline(std::string_view report, AcceptedRisks& into);
 
 /// The id of something that could not be judged and has no name. It stays the same when lines move or counts change.

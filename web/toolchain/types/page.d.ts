@@ -276,6 +276,7 @@ interface DrillReport {
   application: { workloads: DrillWorkload[]; services: { purpose: string; workloads: string[] }[]; volumes: { workloads: string[] }[] };
   layout: { size: number[]; boxes: number[][]; calls: { from: number; to: number; curve: number[] }[] };
   thresholds: { text: string }[];
+  excuses: { lines: string[] };
   tried: { kind: string; faults: string[] }[];
   assumed: string[];
   advice: string[];
