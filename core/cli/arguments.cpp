@@ -185,10 +185,11 @@ void describe_sessions(CLI::App& app, Arguments& a) {
 
 void describe_grade(CLI::App& app, GradeRequest& request) {
   auto* grade = app.add_subcommand("grade", "Grade homework results: measure the answers again, and replay the goals");
-  grade->add_option("files", request.paths, "Results and folders of them, or - for standard input")->required();
+  grade->add_option("files", request.paths, "Results, folders and zip files of them, or - for standard input")
+      ->required();
   grade->add_option_function<std::string>(
       "--homework", [&request](const std::string& link) { request.homework = link; },
-      "The link that you handed out; results of other homework are refused");
+      "The link that you handed out; without it there are no totals");
   add_seed_count(*grade, "Test exercises with other seeds than the students had: a seed", 1'000,
                  [&request](std::uint64_t count, std::optional<std::uint64_t> first) {
                    request.seeds = {first.value_or(1), count};

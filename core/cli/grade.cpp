@@ -11,22 +11,24 @@
 namespace netsplit::cli {
 namespace {
 
-homework::HandedIn read_handed_in(const std::string& file) {
-  const Expected<std::string> text = read_user_file(file);
-  if (const auto* error = std::get_if<InputError>(&text)) return {file, *error};
-  return {file, homework::read_result(std::get<std::string>(text))};
-}
-
-/// Learning platforms give each student a folder, so it also looks one level down.
-void add_handed_in(const std::string& path, int levels, std::vector<homework::HandedIn>& files) {
-  constexpr std::string_view kEndings[] = {".json", ".txt"};
-  if (!is_folder(path)) return files.push_back(read_handed_in(path));
-  const FolderListing listing = list_folder(path, kEndings);
-  if (listing.files.empty() && (listing.folders.empty() || levels == 0))
-    files.push_back({path, InputError{"", "found no .json file in this folder, expected a homework result"}});
-  for (const std::string& file : listing.files) files.push_back(read_handed_in(file));
-  if (levels > 0)
-    for (const std::string& folder : listing.folders) add_handed_in(folder, levels - 1, files);
+/// Learning platforms give each student a folder. The limits end a loop of symbolic links.
+void add_handed_in(const std::string& path, int depth, std::vector<homework::HandedIn>& files) {
+  constexpr std::string_view kEveryEnding[] = {""};
+  constexpr int kDeepest = 8;
+  constexpr std::size_t kMostFiles = 10 * homework::kMostResults;
+  const auto refuse = [&](std::string why) { files.push_back({path, InputError{"", std::move(why)}}); };
+  if (!is_folder(path)) {
+    std::optional<std::string> bytes = read_file(path, homework::kLongestZip);
+    if (!bytes) return refuse(why_unreadable(path));
+    for (homework::HandedIn& each : homework::read_handed_in(path, *std::move(bytes))) files.push_back(std::move(each));
+    return;
+  }
+  if (depth == kDeepest || files.size() > kMostFiles)
+    return refuse("this folder is too deep, or comes after too many files; grade it by itself");
+  const FolderListing listing = list_folder(path, kEveryEnding);
+  if (listing.files.empty() && listing.folders.empty()) refuse("found an empty folder, expected a homework result");
+  for (const std::string& file : listing.files) add_handed_in(file, depth + 1, files);
+  for (const std::string& folder : listing.folders) add_handed_in(folder, depth + 1, files);
 }
 
 void say_grade_table(const homework::Grades& grades) {
@@ -51,15 +53,29 @@ void say_grade_table(const homework::Grades& grades) {
   }
 }
 
+void say_contents(const homework::Grades& grades) {
+  say("What each file holds. For totals, add --homework with the link that you sent to the class.\n");
+  for (const homework::Student& student : grades.students) {
+    say("\n{} ({}), \"{}\"\n", student.result.student, student.file, student.result.title);
+    for (const std::string& line : grades.lesson_lines(student)) say("  {}\n", line);
+    for (const std::string& note : student.notes) say("  {}\n", note);
+  }
+}
+
 void say_grades(const homework::Grades& grades) {
-  say("{}\n", grades.assignment.title);
-  for (std::size_t i = 0; i < grades.lessons.size(); ++i)
-    say("  L{:<3}{} ({})\n", i + 1, grades.lessons[i].title, grades.lessons[i].scenario);
-  say_grade_table(grades);
+  if (grades.assignment) {
+    say("{}\n", grades.assignment->title);
+    for (std::size_t i = 0; i < grades.lessons.size(); ++i)
+      say("  L{:<3}{} ({})\n", i + 1, grades.lessons[i].title, grades.lessons[i].scenario);
+    say_grade_table(grades);
+  } else {
+    say_contents(grades);
+  }
   say("\nEach right answer and each reached goal is a point. +1? is a task that cannot be checked; ! is a false "
       "claim; - means not begun.\n");
   for (const homework::Student& student : grades.students) {
-    if (!student.notes.empty()) say("\n{} ({})\n", student.result.student, student.file);
+    if (student.notes.empty() || !grades.assignment) continue;
+    say("\n{} ({})\n", student.result.student, student.file);
     for (const std::string& note : student.notes) say("  {}\n", note);
   }
   const std::vector<std::string> hardest = grades.hardest_questions();
@@ -69,10 +85,11 @@ void say_grades(const homework::Grades& grades) {
 }
 
 void put_student(JsonText& json, const homework::Grades& grades, const homework::Student& student) {
-  constexpr std::string_view kMarks[] = {"missing", "right", "wrong", "false_claim", "cannot_check"};
+  constexpr std::string_view kMarks[] = {"missing", "right", "wrong", "false_claim", "cannot_check", "not_in_file"};
   const homework::Tally total = grades.total(student);
   json.break_line().object().put("student", student.result.student).put("file", student.file);
-  json.put("points", total.right).put("cannot_check", total.unchecked).put("false_claims", total.false_claims);
+  if (grades.assignment) json.put("points", total.right);
+  json.put("cannot_check", total.unchecked).put("false_claims", total.false_claims);
   json.array("marks");
   for (const homework::Mark mark : student.marks) json.put({}, kMarks[static_cast<std::size_t>(mark)]);
   json.end().array("notes");
@@ -82,7 +99,7 @@ void put_student(JsonText& json, const homework::Grades& grades, const homework:
 
 std::string grades_json(const homework::Grades& grades) {
   JsonText json;
-  json.object().put("title", grades.assignment.title).array("lessons");
+  json.object().put("title", grades.title()).put("has_totals", grades.assignment.has_value()).array("lessons");
   for (const auto& lesson : grades.lessons)
     json.object().put("lesson", lesson.scenario).put("title", lesson.title).put("tasks", lesson.tasks).end();
   json.end().array("tasks");
@@ -98,6 +115,9 @@ std::string grades_json(const homework::Grades& grades) {
   json.end().array("refused");
   for (const auto& [file, error] : grades.refused)
     json.break_line().object().put("file", file).put("place", error.path).put("error", error.message).end();
+  json.end().array("repeated");
+  for (const auto& [file, same_as] : grades.repeated)
+    json.break_line().object().put("file", file).put("same_as", same_as).end();
   json.end().end();
   return std::move(json).take() + '\n';
 }
@@ -122,7 +142,7 @@ int grade(const GradeRequest& request) {
     assignment = std::get<homework::Assignment>(read);
   }
   std::vector<homework::HandedIn> files;
-  for (const std::string& path : request.paths) add_handed_in(path, 1, files);
+  for (const std::string& path : request.paths) add_handed_in(path, 0, files);
   homework::Grader grader(files, assignment, {}, request.seeds);
   while (!grader.done()) {
     try {
@@ -138,6 +158,9 @@ int grade(const GradeRequest& request) {
     print(grades.csv());
   else if (!grades.students.empty())
     say_grades(grades);
+  if (request.format == "csv" && !grades.assignment && !grades.students.empty())
+    complain("For totals, add --homework with the link that you sent to the class.\n");
+  for (const auto& repeated : grades.repeated) complain(repeated.sentence() + '\n');
   for (const auto& [file, error] : grades.refused) bad_input(file, error);
   return status_of_grades(grades);
 }

@@ -22,7 +22,7 @@ std::string csv_text(std::string_view text) {
 }  // namespace
 
 void Tally::add(Mark mark) {
-  ++tasks;
+  ++(mark == Mark::not_in_file ? not_in_file : tasks);
   right += mark == Mark::right ? 1 : 0;
   wrong += mark == Mark::wrong ? 1 : 0;
   false_claims += mark == Mark::false_claim ? 1 : 0;
@@ -30,8 +30,27 @@ void Tally::add(Mark mark) {
 }
 
 std::string Tally::text() const {
+  if (tasks == 0 && not_in_file > 0) return {};
   if (tasks > 0 && right + wrong + false_claims + unchecked == 0) return "-";
   return std::to_string(right) + (unchecked > 0 ? fmt::format("+{}?", unchecked) : "") + (false_claims > 0 ? "!" : "");
+}
+
+std::string Grades::RepeatedFile::sentence() const {
+  return fmt::format("{} is the same result as {}, and counts once.", file, same_as);
+}
+
+std::string Grades::title() const {
+  if (assignment) return assignment->title;
+  const auto is_other = [&](const Student& student) { return student.result.title != students[0].result.title; };
+  return students.empty() || std::any_of(students.begin(), students.end(), is_other) ? "" : students[0].result.title;
+}
+
+std::vector<std::string> Grades::lesson_lines(const Student& student) const {
+  std::vector<std::string> lines;
+  for (std::size_t i = 0; i < lessons.size(); ++i)
+    if (const Tally tally = in_lesson(student, i); tally.tasks > 0)
+      lines.push_back(fmt::format("{}: {} of {}", lessons[i].title, tally.text(), tally.tasks));
+  return lines;
 }
 
 Tally Grades::total(const Student& student) const {
@@ -79,7 +98,8 @@ std::string Grades::csv() const {
     std::string notes;
     for (const std::string& note : student.notes) notes += (notes.empty() ? "" : " ") + note;
     const Tally all = total(student);
-    text += fmt::format(",{},{},{},{},{}\r\n", all.right, all.tasks, all.unchecked, all.false_claims, csv_text(notes));
+    text += assignment ? fmt::format(",{},{}", all.right, all.tasks) : ",,";
+    text += fmt::format(",{},{},{}\r\n", all.unchecked, all.false_claims, csv_text(notes));
   }
   // Excel reads UTF-8 only after a byte order mark.
   const bool ascii = std::all_of(text.begin(), text.end(), [](char c) { return static_cast<unsigned char>(c) < 0x80; });

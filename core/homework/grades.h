@@ -1,5 +1,6 @@
 #pragma once
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -8,7 +9,7 @@
 // The table of grades. Each right answer and each reached goal is one point.
 namespace netsplit::homework {
 
-enum class Mark : std::uint8_t { missing, right, wrong, false_claim, unchecked };
+enum class Mark : std::uint8_t { missing, right, wrong, false_claim, unchecked, not_in_file };
 
 /// A question or a goal.
 struct Task {
@@ -29,8 +30,10 @@ struct Student {
 
 struct Tally {
   std::size_t tasks = 0, right = 0, wrong = 0, false_claims = 0, unchecked = 0;
+  std::size_t not_in_file = 0;  ///< These are not among `tasks`.
   void add(Mark mark);
   /// The points: "3". With one task that cannot be checked: "3+1?". With a false claim: "3!". Without any work: "-".
+  /// For a lesson that is not in the file: nothing.
   std::string text() const;
 };
 
@@ -45,18 +48,29 @@ struct Grades {
     std::string file;
     InputError error;
   };
-  Assignment assignment;
+  struct RepeatedFile {
+    std::string file;
+    std::string same_as;
+    std::string sentence() const;
+  };
+  /// The homework that was set. Without it there are no totals, since a file could leave out a lesson.
+  std::optional<Assignment> assignment;
   std::vector<Column> lessons;
   std::vector<Task> tasks;
   std::vector<Student> students;  ///< by name
   std::vector<RefusedFile> refused;
+  std::vector<RepeatedFile> repeated;
 
+  /// That of the homework, or else the one that all results have, or else nothing.
+  std::string title() const;
+  /// What one result holds, a line for each lesson: "Paxos: 1 of 2".
+  std::vector<std::string> lesson_lines(const Student& student) const;
   Tally total(const Student& student) const;
   Tally in_lesson(const Student& student, std::size_t lesson) const;
   Tally of_task(std::size_t task) const;
   /// A sentence for each of the five questions that most students got wrong.
   std::vector<std::string> hardest_questions() const;
-  /// RFC 4180, with a row for each student. No field can begin a formula in a spreadsheet.
+  /// RFC 4180, with a row for each student; without the homework, its totals are empty. No field can begin a formula in a spreadsheet.
   std::string csv() const;
 };
 

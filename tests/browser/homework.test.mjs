@@ -1,6 +1,7 @@
 // Homework in a real page: the teacher's link, the student's visits, and the grades.
 import { test } from "node:test";
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { readFile } from "node:fs/promises";
 import { open, ready } from "./harness.mjs";
 import { click, drop, seen, settle, textFile, until, widget } from "./hands.mjs";
@@ -58,5 +59,23 @@ test("homework goes from the teacher's link to the student, and its result to th
   await drop(page, { files: [textFile("ada.json", result), textFile("cut.json", result.slice(0, 90))] });
   assert.match(await saved("homework.csv"), /^"Ada","ada.json",2,2,2,0,0,""/m);
   await widget(page, "homework.note.0");
+
+  await click(page, "homework.clear");
+  const zip = execFileSync("python3", ["-c", `import io, sys, zipfile
+with zipfile.ZipFile(packed := io.BytesIO(), "w", zipfile.ZIP_DEFLATED) as archive: archive.writestr("ada/r.json", sys.stdin.read())
+sys.stdout.buffer.write(packed.getvalue())`], { input: result });
+  await page.locator("#file").setInputFiles({ name: "class.zip", mimeType: "application/zip", buffer: zip });
+  const table = await saved("homework.csv");
+  assert.match(table, /^"Ada","class.zip\/ada\/r.json",2,2,2,0,0,""/m);
+  await page.reload();
+  await ready(page, errors);
+  assert.equal(await saved("homework.csv"), table);
+
+  await page.goto("about:blank");
+  await page.goto(link);
+  await ready(page, errors);
+  await click(page, "homework.who.new");
+  await widget(page, "homework.go_on");
+  assert.equal(await page.getByPlaceholder("Your name").inputValue(), "");
   assert.deepEqual(errors, []);
 });

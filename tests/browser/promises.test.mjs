@@ -359,9 +359,13 @@ test("homework that was done in the fifth release is still in its browser, and k
     return readFileSync(await file.path(), "utf8");
   };
   await page.evaluate((link) => { location.hash = link.split("#")[1]; }, ofFifth("homework.txt").trim());
+  await click(page, "homework.who.0");
   const today = await saved("homework.save");
-  await drop(page, { files: [textFile("old.json", ofFifth("homework_result.json")), textFile("today.json", today)] });
-  const table = await saved("homework.csv");
-  for (const file of ["old", "today"]) assert.match(table, new RegExp(`^"Ada","${file}.json",2,1,1,1,1,6,15,0,0,`, "m"));
+  // One after the other, since the same result counts only once.
+  for (const result of [ofFifth("homework_result.json"), today]) {
+    await drop(page, { files: [textFile("ada.json", result)] });
+    assert.match(await saved("homework.csv"), /^"Ada","ada.json",2,1,1,1,1,6,15,0,0,/m);
+    await click(page, "homework.clear");
+  }
   assert.deepEqual(errors, []);
 });

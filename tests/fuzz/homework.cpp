@@ -40,10 +40,11 @@ void check_result(std::string_view text) {
 
 }  // namespace
 
-// The input is tried as a result, as a link, and as the JSON inside a link.
+// The input is tried as a result, as a zip file, as a link, and as the JSON inside a link.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   const std::string_view text(reinterpret_cast<const char*>(data), size);
   check_result(text);
+  for (const homework::HandedIn& file : homework::read_handed_in("file", std::string(text))) accepted(file.result);
   if (homework::is_link(text)) check_link(text);
   if (size < 20'000) check_link("#hw1." + base64url_encode(deflate_text(text)));
   return 0;

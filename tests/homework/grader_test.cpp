@@ -132,15 +132,33 @@ TEST_CASE("repeated entries, and entries for steps without a task, earn nothing"
 TEST_CASE("results of another homework are refused, and the others are graded", "[homework]") {
   Result other = honest("Eve");
   other.work.push_back({"raft/leader_crash"});
-  const Grades by_majority = graded({other, honest("Ada"), honest("Bob")});
-  CHECK(by_majority.students.size() == 2);
-  CHECK(has(by_majority.refused.at(0).error.message, "other lessons"));
-  for (const Grades& tied : {graded({other, honest("Ada")}), graded({honest("Ada"), other})})
-    CHECK(tied.students.at(0).result.student == "Eve");
+  const Grades grades = graded({other, honest("Ada"), honest("Bob")}, Assignment{"Week 3", {kName}});
+  CHECK(grades.students.size() == 2);
+  CHECK(has(grades.refused.at(0).error.message, "it also has raft/leader_crash"));
+  CHECK(has(graded({honest()}, other.assignment()).refused.at(0).error.message, "it lacks raft/leader_crash"));
   const Grades by_link = graded({honest()}, Assignment{"Week 4", {kName}});
   CHECK(by_link.students.empty());
   CHECK(has(by_link.refused.at(0).error.message, "expected one of \"Week 4\""));
   CHECK(graded({}).tasks.empty());
+}
+
+TEST_CASE("without the homework, each file is marked for what it holds, and has no total", "[homework]") {
+  Result longer = result_of("Bob", 0, goal_by("a1"));
+  longer.work.insert(longer.work.begin(), {"course/paxos"});
+  const Grades grades = graded({honest("Ada"), longer}, {}, 10'000);
+  CHECK(grades.refused.empty());
+  CHECK(grades.students.at(0).marks == Marks{Mark::right, Mark::right, Mark::not_in_file, Mark::not_in_file});
+  CHECK(grades.students.at(1).marks == Marks{Mark::wrong, Mark::right, Mark::missing, Mark::missing});
+  CHECK(grades.lesson_lines(grades.students[0]) == std::vector{grades.lessons[0].title + ": 2 of 2"});
+  CHECK(has(grades.csv(), "\"Ada\",\"file0\",2,,,,0,0,\"\""));
+}
+
+TEST_CASE("the same result counts once, and is named", "[homework]") {
+  const Grades grades = graded({honest(), honest()}, honest().assignment());
+  CHECK(grades.students.size() == 1);
+  CHECK(grades.students.at(0).notes.empty());
+  CHECK(grades.of_task(0).right == 1);
+  CHECK(grades.repeated.at(0).sentence() == "file1 is the same result as file0, and counts once.");
 }
 
 TEST_CASE("two results with one name, and identical results, are pointed out", "[homework]") {
@@ -164,7 +182,7 @@ TEST_CASE("a copy is pointed out, whatever was edited that the student did not d
 TEST_CASE("no work does not look like wrong work", "[homework]") {
   Result wrong = result_of("Bob", 0, {});
   wrong.work[0].goals.clear();
-  const Grades grades = graded({wrong, {"Week 3", "Cy", {{kName}}}});
+  const Grades grades = graded({wrong, {"Week 3", "Cy", {{kName}}}}, wrong.assignment());
   CHECK(grades.total(grades.students[0]).text() == "0");
   CHECK(grades.total(grades.students[1]).text() == "-");
   CHECK(has(grades.csv(), "\"file1\",,0,2,0,0,\"This result is empty"));

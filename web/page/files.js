@@ -80,19 +80,20 @@
   }
 
   // The files of folders that may describe a system, by their paths, the nearest first. Hidden files such as .env count.
-  async function filesIn(/** @type {FileSystemEntry[]} */ entries) {
+  // With `all`, it is every file that is not hidden. It stops at one more than mostFilesOfFolder.
+  async function filesIn(/** @type {FileSystemEntry[]} */ entries, all = false) {
     const wanted = /\.(ya?ml|env|conf|cfg|template|toml)$|^\.env|^(Dockerfile|Caddyfile)/;
     /** @type {Map<string, File>} */
     const found = new Map();
     const waiting = entries.map((entry) => ({ entry, depth: 0 }));
     for (const { entry, depth } of waiting) {
-      if (found.size === mostFilesOfFolder) break;
-      if (entry.isFile && (wanted.test(entry.name) || (depth <= 1 && entry.name.endsWith(".json")))) {
+      if (found.size > mostFilesOfFolder) break;
+      if (entry.isFile && (all ? !entry.name.startsWith(".") : wanted.test(entry.name) || (depth <= 1 && entry.name.endsWith(".json")))) {
         /** @type {File} */
         const file = await new Promise((resolve, reject) => /** @type {FileSystemFileEntry} */ (entry).file(resolve, reject));
-        if (depth === 0 || file.size <= largestFile / 4) found.set(entry.fullPath.replace(/^\//, ""), file);
+        if (all || depth === 0 || file.size <= largestFile / 4) found.set(entry.fullPath.replace(/^\//, ""), file);
       }
-      if (!entry.isDirectory || depth > deepestFolder || (depth > 0 && /^(\.git|node_modules$|vendor$|\.venv$)/.test(entry.name))) continue;
+      if (!entry.isDirectory || (depth > deepestFolder && !all) || (depth > 0 && /^(\.git|node_modules$|vendor$|\.venv$)/.test(entry.name))) continue;
       const reader = /** @type {FileSystemDirectoryEntry} */ (entry).createReader();
       // A reader returns some entries at a time, and then none.
       for (;;) {
@@ -105,8 +106,21 @@
     return found;
   }
 
+  async function hasHomework(/** @type {Map<string, File> | null} */ found, orZip = false) {
+    const heads = await Promise.all([...found?.values() ?? []].map((file) => file.slice(0, 200).text().catch(() => "")));
+    return heads.some((head) => head.includes('"netsplit_homework"') || (orZip && head.startsWith("PK\x03\x04")));
+  }
+
   async function giveFolders(/** @type {FileSystemEntry[]} */ entries) {
-    const found = await filesIn(entries).catch(() => null);
+    let found = await filesIn(entries).catch(() => null);
+    // Of homework, every file is graded or named, whatever it is called.
+    if (!found?.size || await hasHomework(found)) {
+      const all = await filesIn(entries, true).catch(() => null);
+      found = await hasHomework(all, true) ? all : found;
+    }
+    // A Compose project names the files that it needs, and a missing one is reported.
+    const isProject = [...found?.keys() ?? []].some((path) => /^[^/]*\/(docker-)?compose\.ya?ml$/.test(path));
+    if (found && found.size > mostFilesOfFolder && !isProject) return call("netsplit_refused", entries[0].name, tr("found more than 1,000 files, expected fewer; drop the folders that matter, or use the command line"));
     if (!found?.size) return call("netsplit_refused", entries[0].name, tr("found a folder without a Compose file or manifests, expected one of those; render a Helm chart first"));
     await giveSeveral([...found.values()], [...found.keys()]);
   }

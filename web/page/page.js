@@ -256,6 +256,7 @@
     // own (web/base/own_scenarios.h). The program merges all else itself, so it must read what is stored now.
     keep(name, text) {
       if (/^(place$|mine\/)/.test(name)) netsplitPage.step?.(name, text);
+      else if (name.startsWith("code/")) netsplitPage.store.replace(name, text, netsplitPage.store.read(name)); // An open editor follows.
       else if (!netsplitPage.openOwn?.keepFaults(name, text)) netsplitPage.store.set(name, text);
     },
     kept(name) {

@@ -7,6 +7,7 @@
 #include "core/formats/history_scenario.h"
 #include "core/formats/input_kind.h"
 #include "core/formats/traces/trace_import.h"
+#include "core/formats/zip_archive.h"
 #include "core/protocols/application.h"
 #include "core/protocols/console_of.h"
 #include "core/protocols/importer.h"
@@ -148,6 +149,12 @@ bool Files::open_anything(std::string_view bytes, std::string_view name) {
   };
   // Traces may have hundreds of megabytes, which decoding would copy.
   if (traces::looks_like_traces(bytes)) return open_traces(bytes);
+  if (is_zip(bytes)) {
+    std::vector<homework::HandedIn> inside = homework::read_handed_in(std::string(name), std::string(bytes));
+    if (inside.size() > 1 || homework::has_result(inside)) return homework_.open_results(std::move(inside));
+    session_.refuse(inside[0].file, std::get<InputError>(inside[0].result).message);
+    return false;
+  }
   const auto decoded = decode_text(std::string(bytes));
   if (const auto* error = std::get_if<InputError>(&decoded)) {
     session_.refuse(name, error->message);
@@ -160,7 +167,8 @@ bool Files::open_anything(std::string_view bytes, std::string_view name) {
   }
   const RecognisedFile file = recognise_file(name, text);
   if (file.kind == InputKind::traces) return open_traces(text);
-  if (file.kind == InputKind::homework_result) return homework_.open_results({{std::string(name), std::string(text)}});
+  if (file.kind == InputKind::homework_result)
+    return homework_.open_results(homework::read_handed_in(std::string(name), std::string(text)));
   if (file.kind == InputKind::homework_link || file.kind == InputKind::link) return session_.opener.open_link(text);
   if (file.kind == InputKind::aws) return open_aws_files({{std::string(name), std::string(text)}}, {});
   // Nobody chose the run behind the first screen, so a file is not meant for it.
@@ -200,8 +208,16 @@ bool Files::open_anything(std::string_view bytes, std::string_view name) {
 }
 
 bool Files::open_several(std::vector<std::pair<std::string, std::string>> files) {
-  if (std::any_of(files.begin(), files.end(), [](const auto& file) { return homework::is_result(file.second); }))
-    return homework_.open_results(std::move(files));
+  const auto is_handed_in = [](const auto& file) {
+    return is_zip(file.second) ? homework::has_result(homework::read_handed_in(file.first, file.second))
+                               : homework::is_result(file.second);
+  };
+  if (std::any_of(files.begin(), files.end(), is_handed_in)) {
+    std::vector<homework::HandedIn> all;
+    for (auto& [name, bytes] : files)
+      for (homework::HandedIn& each : homework::read_handed_in(name, std::move(bytes))) all.push_back(std::move(each));
+    return homework_.open_results(std::move(all));
+  }
   std::vector<UserFile> texts;
   for (auto& [name, bytes] : files) {
     auto decoded = decode_text(std::move(bytes));

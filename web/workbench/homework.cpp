@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "core/scenario/built_in/editions.h"
-#include "core/text/text_encoding.h"
 #include "core/text/words.h"
 #include "web/base/built_in.h"
 #include "web/base/own_scenarios.h"
@@ -13,6 +12,9 @@
 
 namespace netsplit {
 namespace {
+
+/// The address of the table of grades, so that a reload leads back to it. It has the form of a link, which only the workbench opens.
+constexpr std::string_view kGradesFragment = "hw1.grades";
 
 /// Keeps letters and digits of any script, and joins the words with hyphens.
 std::string homework_file_name(std::string_view words, std::string_view ending) {
@@ -35,11 +37,17 @@ bool Homework::handle(const Request& asked) {
 }
 
 void Homework::follow(RunChange change) {
-  if (change == RunChange::scenario) notebook_.open(run_.scenario());
+  if (change != RunChange::scenario) return;
+  notebook_.open(run_.scenario());
+  address_is_grades_ = false;  // The new run has an address of its own.
 }
 
 void Homework::advance() {
   session_.fails_in(later("The homework"), [&] { notebook_.follow(session_.tutor.lesson(), run_); });
+  // In each frame, since the page puts a link that was pasted into the address after it has been opened.
+  const bool shows_table = grader_ && shows_grades();
+  if (std::exchange(address_is_grades_, shows_table) || shows_table)
+    session_.platform.set_address_hash(std::string(shows_table ? kGradesFragment : ""));
   go_on_grading();
 }
 
@@ -55,44 +63,69 @@ bool Homework::refuses_homework() {
 
 bool Homework::open_homework(std::string_view link) {
   if (refuses_homework()) return false;
+  if (link.ends_with(kGradesFragment)) {
+    grade_book_.read_stored();
+    show_grades();
+    return true;
+  }
   const auto read = homework::read_link(link);
   if (const auto* error = std::get_if<InputError>(&read)) {
     session_.fail(*error);
     return false;
   }
-  // If the open lesson has just become homework, it has to start afresh.
-  if (notebook_.take(std::get<homework::Assignment>(read)) && run_.is_open() && notebook_.includes(run_.scenario())) {
-    const std::string name = run_.scenario().name;
-    const std::string assigned = notebook_.text_of(name);
-    if (is_archived_text(name, assigned))
-      session_.opener.open_text(assigned, name);
-    else
-      session_.start(run_.scenario(), LoadOptions(run_.how()));
+  const auto& assignment = std::get<homework::Assignment>(read);
+  // A teacher who is looking at results gives their link in order to grade them, and not to do the homework.
+  if (shows_grades() && grade_book_.has_title(assignment.title)) {
+    notebook_.keep_own_lessons(assignment);
+    grade_book_.note_set(assignment);
+    show_grades();
+    return true;
   }
-  if (grader_) start_grading();  // The link may bring a lesson that was missing.
+  address_is_grades_ = false;
+  if (notebook_.take(assignment)) restart_open_lesson();
+  if (grader_) start_grading();  // The link may be the one that was missing.
   show_homework(HomeworkSheet::Tab::list);
   return true;
 }
 
+/// If the open lesson has just become homework, or somebody else's, it has to start afresh.
+void Homework::restart_open_lesson() {
+  if (!run_.is_open() || !notebook_.includes(run_.scenario())) return;
+  const std::string name = run_.scenario().name;
+  const std::string assigned = notebook_.text_of(name);
+  if (is_archived_text(name, assigned))
+    session_.opener.open_text(assigned, name);
+  else
+    session_.start(run_.scenario(), LoadOptions(run_.how()));
+}
+
 void Homework::start_grading() {
+  has_read_grade_book_ = true;
+  grader_.reset();
+  if (grade_book_.files().empty()) return;
   homework::OwnLessons own;
-  for (const homework::HandedIn& file : handed_in_)
+  for (const homework::HandedIn& file : grade_book_.files())
     if (const auto* result = std::get_if<homework::Result>(&file.result))
       for (const homework::Work& work : result->work)
         if (work.scenario.starts_with(homework::kOwnLesson) && !own.contains(work.scenario))
           own[work.scenario] = notebook_.text_of(work.scenario);
-  grader_ = std::make_unique<homework::Grader>(handed_in_, std::nullopt, own, grading_seeds_);
+  grader_ = std::make_unique<homework::Grader>(grade_book_.files(), grade_book_.assignment(notebook_.assignment()), own,
+                                               homework::GradingSeeds{.first = grade_book_.first_seed()});
 }
 
-bool Homework::open_results(std::vector<std::pair<std::string, std::string>> files) {
-  if (refuses_homework()) return false;
-  for (auto& [name, bytes] : files) {
-    const auto text = decode_text(std::move(bytes));
-    const auto* error = std::get_if<InputError>(&text);
-    handed_in_.push_back({name, error ? *error : homework::read_result(std::get<std::string>(text))});
-  }
+void Homework::show_grades() {
   start_grading();
   show_homework(HomeworkSheet::Tab::grades);
+}
+
+bool Homework::shows_grades() const {
+  return session_.sheets.shown() == Sheet::homework && homework_sheet_.shows_grades();
+}
+
+bool Homework::open_results(std::vector<homework::HandedIn> files) {
+  if (refuses_homework()) return false;
+  grade_book_.add(std::move(files));
+  show_grades();
   return true;
 }
 
@@ -112,7 +145,12 @@ void Homework::draw_sheet(Sheet sheet, const PanelContext& context) {
   const bool copied = session_.sharer.shared().copied == tr(HomeworkSheet::kLink);
   // The address has the link only in case copying fails. A reload must lead back to the teacher's own scenario.
   if (copied && session_.platform.kept(kPlace).starts_with(kOwnScenarios)) session_.platform.set_address_hash({});
-  if (!homework_sheet_.draw(context, session_.sheets.scenarios(), grader_.get(), copied)) session_.sheets.close();
+  if (homework_sheet_.shows_grades() && !has_read_grade_book_) {
+    grade_book_.read_stored();
+    start_grading();
+  }
+  const HomeworkSheet::Grading grading{grader_.get(), grade_book_.is_stored()};
+  if (!homework_sheet_.draw(context, session_.sheets.scenarios(), grading, copied)) session_.sheets.close();
   if (const auto news = homework_sheet_.news()) session_.notifier.say(*news);
 }
 
@@ -137,6 +175,13 @@ void Homework::do_homework(const request::Homework& asked) {
     session_.platform.save_file(homework_file_name(result->student, ".json"), homework::result_text(*result));
   } else if (asked.action == "resume") {
     if (session_.opener.open_chosen(asked.text)) session_.tutor.resume();
+  } else if (asked.action == "ask_who") {
+    notebook_.ask_who_is_working();
+    show_homework(HomeworkSheet::Tab::list);
+  } else if (asked.action == "student") {
+    if (notebook_.choose_student(static_cast<std::size_t>(parse_integer(asked.text).value_or(-1))))
+      restart_open_lesson();
+    show_homework(HomeworkSheet::Tab::list);
   } else if (asked.action == "put_away") {
     notebook_.put_away();
     session_.platform.set_address_hash({});
@@ -151,19 +196,21 @@ void Homework::do_homework(const request::Homework& asked) {
     show_homework(HomeworkSheet::Tab::set);
   } else if (asked.action == "copy") {
     const auto read = homework::read_link(asked.text);
-    if (const auto* assignment = std::get_if<homework::Assignment>(&read)) notebook_.keep_own_lessons(*assignment);
+    if (const auto* assignment = std::get_if<homework::Assignment>(&read)) {
+      notebook_.keep_own_lessons(*assignment);
+      grade_book_.note_set(*assignment);
+    }
     // If the browser does not allow copying, the address is the link.
     session_.platform.set_address_hash(asked.text.substr(1));
     session_.sharer.copy({session_.platform.base_address() + asked.text, tr(HomeworkSheet::kLink)});
   } else if (asked.action == "csv" && grader_ && grader_->done()) {
-    session_.platform.save_file(homework_file_name(grader_->grades().assignment.title, ".csv"),
-                                grader_->grades().csv());
+    session_.platform.save_file(homework_file_name(grader_->grades().title(), ".csv"), grader_->grades().csv());
   } else if (asked.action == "seeds") {
-    grading_seeds_.first = static_cast<std::uint64_t>(parse_integer(asked.text).value_or(1));
+    grade_book_.set_first_seed(static_cast<std::uint64_t>(parse_integer(asked.text).value_or(1)));
     start_grading();
   } else if (asked.action == "clear") {
     grader_.reset();
-    handed_in_.clear();
+    grade_book_.clear();
   }
 }
 

@@ -2,10 +2,10 @@
 #include <memory>
 #include <optional>
 #include <string>
-#include <utility>
 #include <vector>
 
 #include "web/app/session.h"
+#include "web/workbench/grade_book.h"
 #include "web/workbench/notebook.h"
 
 namespace netsplit {
@@ -15,8 +15,7 @@ class Homework final : public Feature, public Assignments {
  public:
   explicit Homework(Session& session) : session_(session), run_(session.run) {}
   Notebook& notebook() { return notebook_; }
-  /// Files that students have handed in, by name.
-  bool open_results(std::vector<std::pair<std::string, std::string>> files);
+  bool open_results(std::vector<homework::HandedIn> files);
 
   bool handle(const Request& asked) override;
   void prepare(Scenario& scenario) override { notebook_.lead_along(scenario); }
@@ -35,6 +34,9 @@ class Homework final : public Feature, public Assignments {
   bool refuses_homework();
   bool open_homework(std::string_view link);
   void show_homework(std::optional<HomeworkSheet::Tab> tab = {});
+  void restart_open_lesson();
+  void show_grades();
+  bool shows_grades() const;
   void start_grading();
   void go_on_grading();
   void do_homework(const request::Homework& asked);
@@ -43,9 +45,10 @@ class Homework final : public Feature, public Assignments {
   OpenRun& run_;
   Notebook notebook_{session_.platform, session_.notifier, session_.lesson_storage, session_.options};
   HomeworkSheet homework_sheet_;
-  std::vector<homework::HandedIn> handed_in_;
+  GradeBook grade_book_{session_.platform};
+  bool has_read_grade_book_ = false;
+  bool address_is_grades_ = false;
   std::unique_ptr<homework::Grader> grader_;  ///< null without results
-  homework::GradingSeeds grading_seeds_;
 };
 
 }  // namespace netsplit

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <utility>
 
 #include "core/homework/goal_replay.h"
@@ -17,6 +18,7 @@
 #include "web/app/opener.h"
 #include "web/base/built_in.h"
 #include "web/base/words.h"
+#include "web/model/draw/challenge_progress.h"
 
 namespace netsplit {
 namespace {
@@ -52,6 +54,11 @@ std::string_view text_for_work(const homework::Work& work, std::uint32_t edition
   for (const std::string_view text : texts_of_all_editions(work.scenario))
     if (work.tasks == homework::tasks_fingerprint(text)) return text;
   return assigned;
+}
+
+bool is_untouched(const homework::Result& result) {
+  return result.student.empty() &&
+         std::all_of(result.work.begin(), result.work.end(), [](const homework::Work& work) { return work.empty(); });
 }
 
 /// The first step whose question or goal is still to be done; the number of steps if there is none.
@@ -105,30 +112,79 @@ std::string Notebook::text_of(const std::string& scenario) const {
   return own != own_.end() ? own->second : platform_.kept(fmt::format("{}/{}", kCurrentHomework, scenario));
 }
 
+HomeworkSeats Notebook::seats_of(const homework::Assignment& assignment) const {
+  std::vector<std::string> shared;
+  for (const std::string& scenario : assignment.scenarios) {
+    shared.push_back("code/" + scenario);
+    const std::string text = text_of(scenario);
+    if (!ScenarioDocument(text).written("/challenge")) continue;
+    if (const auto loaded = load_scenario(text, scenario); std::holds_alternative<Scenario>(loaded))
+      for (std::string& key : ChallengeProgress(platform_, std::get<Scenario>(loaded)).keys())
+        shared.push_back(std::move(key));
+  }
+  return {platform_, assignment, std::move(shared)};
+}
+
 bool Notebook::take(const homework::Assignment& assignment) {
   keep_own_lessons(assignment);
-  const bool is_new = !result_ || result_->assignment() != assignment;
-  if (is_new) {
-    result_ = homework::Result{assignment.title, {}, {}, assignment.edition};
-    std::string identity = assignment.title;
-    for (const std::string& scenario : assignment.scenarios) {
-      result_->work.push_back({scenario, {}, {}, {}});
-      identity += '\n' + scenario;
-    }
-    key_ = fmt::format("{}/{:016x}", kCurrentHomework, fnv1a(identity));
-    stored_.clear();
-    seen_.clear();
+  read_stored();
+  const bool is_current = result_ && result_->assignment() == assignment;
+  // A name is typed at the end, so whoever opens the link after that may well be the next student.
+  if (is_current && has_sat_down_ && (result_->student.empty() || !storage_works_)) {
+    collect_code();
+    store();
+    return false;
   }
+  const std::vector<homework::Result> results = seats_of(assignment).results();
+  if (results.size() <= 1 && (results.empty() || is_untouched(results[0]))) return sit_down(assignment, 0);
+  put_away();
+  waiting_ = assignment;
+  return false;
+}
+
+void Notebook::ask_who_is_working() {
+  if (!result_ || !storage_works_) return;
+  const homework::Assignment assignment = result_->assignment();
+  put_away();
+  waiting_ = assignment;
+}
+
+bool Notebook::choose_student(std::size_t seat) {
+  if (!waiting_) return false;
+  const homework::Assignment assignment = *waiting_;
+  const std::vector<homework::Result> results = seats_of(assignment).results();
+  // A fresh start takes a seat that was left empty, if there is one.
+  if (seat >= results.size())
+    seat = static_cast<std::size_t>(std::find_if(results.begin(), results.end(), is_untouched) - results.begin());
+  return sit_down(assignment, seat);
+}
+
+bool Notebook::sit_down(const homework::Assignment& assignment, std::size_t seat) {
+  HomeworkSeats seats = seats_of(assignment);
+  if (!seats.take(seat)) {
+    notifier_.tell({.tone = Tone::bad,
+                    .title = tr("This browser has no room for another student"),
+                    .text = tr("Nothing was changed. Use another browser, or a private window.")});
+    return false;
+  }
+  waiting_.reset();
+  has_sat_down_ = true;
+  result_ = homework::Result{assignment.title, {}, {}, assignment.edition};
+  for (const std::string& scenario : assignment.scenarios) result_->work.push_back({scenario, {}, {}, {}});
+  key_ = seats.key_of(seat);
+  stored_.clear();
+  seen_.clear();
   read_stored();
   collect_code();
   store();
   platform_.keep(kCurrentHomework, key_);
-  return is_new;
+  return true;
 }
 
 void Notebook::put_away() {
   platform_.keep(kCurrentHomework, {});
   result_.reset();
+  waiting_.reset();
   key_.clear();
   seen_.clear();
 }
@@ -143,6 +199,14 @@ void Notebook::sign(std::string_view student) {
 
 HomeworkList Notebook::list() {
   read_stored();
+  if (waiting_) {
+    HomeworkList asking{.title = waiting_->title};
+    const std::vector<homework::Result> results = seats_of(*waiting_).results();
+    for (std::size_t seat = 0; seat < results.size(); ++seat)
+      if (!is_untouched(results[seat])) asking.students.push_back({seat, results[seat].student});
+    asking.asks_who = true;
+    return asking;
+  }
   if (!result_) return {};
   HomeworkList list{result_->title, result_->student, storage_works_, {}};
   for (const homework::Work& work : result_->work) list.rows.push_back(row_of_work(work, text_of(work.scenario)));
@@ -160,6 +224,8 @@ bool Notebook::includes(const Scenario& scenario) const { return scenario.lesson
 
 /// The editor also stores code that was written before this homework, or in a tab without it (web/editor/code/program.mjs).
 void Notebook::collect_code() {
+  // In another tab, the next student has sat down, so the stored code is theirs.
+  if (HomeworkSeats(platform_, result_->assignment(), {}).taken_key() != key_) return;
   for (homework::Work& work : result_->work) {
     const auto files = JsonTree::parse(platform_.kept("code/" + work.scenario));
     std::optional<Json> main;

@@ -9,6 +9,7 @@
 #include "web/model/lesson/lesson_guide.h"
 #include "web/model/run/open_run.h"
 #include "web/views/homework/homework_sheet.h"
+#include "web/workbench/homework_seats.h"
 
 namespace netsplit {
 
@@ -18,8 +19,13 @@ class Notebook {
  public:
   Notebook(Platform& platform, Notifier& notifier, LessonStorage& storage, const AppOptions& options);
 
-  /// Makes this the current homework, with whatever was done for it before. False if it already was.
+  /// Makes this the current homework, with whatever was done for it before. If that may be somebody else's work, there is no current
+  /// homework until `choose_student`. True if a student's work has just been opened.
   bool take(const homework::Assignment& assignment);
+  /// Likewise asks who is working on the current homework.
+  void ask_who_is_working();
+  /// A seat of HomeworkList::students, or one that does not exist for a fresh start. False if nothing has changed.
+  bool choose_student(std::size_t seat);
   /// Stores the teacher's own lessons of a link that was made or opened here.
   void keep_own_lessons(const homework::Assignment& assignment);
   /// Of a built-in lesson or one of those; empty if there is none.
@@ -28,6 +34,8 @@ class Notebook {
   void put_away();
   /// Null without a current homework.
   const homework::Result* result() const { return result_ ? &*result_ : nullptr; }
+  /// The homework whose link was opened last, unless it was put away.
+  std::optional<homework::Assignment> assignment() const { return result_ ? result_->assignment() : waiting_; }
   /// Keeps a design that has won a level, if the homework has that challenge.
   void note_design(const std::string& scenario, std::size_t level, const ScenarioDocument& design);
   bool includes(const Scenario& scenario) const;
@@ -46,6 +54,8 @@ class Notebook {
 
  private:
   std::size_t index_of(const std::string& scenario) const;
+  HomeworkSeats seats_of(const homework::Assignment& assignment) const;
+  bool sit_down(const homework::Assignment& assignment, std::size_t seat);
   void read_stored();
   void store();
   void collect_code();
@@ -61,6 +71,8 @@ class Notebook {
   std::string key_;           ///< under which the result is stored
   std::string stored_;        ///< what was last seen there; another tab may change it
   bool storage_works_ = true;
+  bool has_sat_down_ = false;                    ///< in this visit
+  std::optional<homework::Assignment> waiting_;  ///< for the answer to who is working
   /// The steps of the open lesson, as they were in the last frame. Empty if it is no homework.
   struct Seen {
     bool marked = false;

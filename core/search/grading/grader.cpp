@@ -17,21 +17,22 @@
 namespace netsplit::homework {
 namespace {
 
-/// In a tie the longer one counts, since a student gains points by removing a lesson, and not by adding one.
-Assignment most_common_assignment(const std::vector<HandedIn>& files) {
-  std::vector<Assignment> all;
-  for (std::size_t i = 0; i < std::min(files.size(), kMostResults); ++i)
-    if (const auto* result = std::get_if<Result>(&files[i].result)) all.push_back(result->assignment());
-  Assignment common;
-  std::ptrdiff_t most = 0;
-  for (const Assignment& each : all) {
-    const auto is_same = [&](const Assignment& other) { return other == each && other.edition == each.edition; };
-    const std::ptrdiff_t count = is_same(common) ? 0 : std::count_if(all.begin(), all.end(), is_same);
-    if (std::pair(count, each.scenarios.size()) <= std::pair(most, common.scenarios.size())) continue;
-    most = count;
-    common = each;
-  }
-  return common;
+/// Of the results that are marked without their homework, all together.
+constexpr std::size_t kMostParts = 5 * kMostScenarios;
+
+/// It says what differs, and not why: the teacher may have sent two links.
+std::string difference_from(const Assignment& set, const Assignment& found) {
+  if (found.title != set.title)
+    return fmt::format(R"(found a result of the homework "{}", expected one of "{}")", found.title, set.title);
+  const auto first_not_in = [](const Assignment& one, const Assignment& other) {
+    for (const std::string& name : one.scenarios)
+      if (std::count(other.scenarios.begin(), other.scenarios.end(), name) == 0) return name;
+    return std::string();
+  };
+  const std::string lacking = first_not_in(set, found), extra = first_not_in(found, set);
+  return "this result has other lessons than the homework's link: " + (!lacking.empty() ? "it lacks " + lacking
+                                                                       : !extra.empty() ? "it also has " + extra
+                                                                                        : "their order differs");
 }
 
 /// Compares only what the student did. The rest of a result can be edited without any effect on the points.
@@ -46,12 +47,12 @@ bool is_same_work(const Work& a, const Work& b) {
       return theirs && one.goal_at(entry.step)->link == theirs->link;
     });
   };
-  return a.code == b.code && a.designs == b.designs && all_in(a, b) && all_in(b, a);
+  return a.scenario == b.scenario && a.code == b.code && a.designs == b.designs && all_in(a, b) && all_in(b, a);
 }
 
-Expected<Scenario> load_part(const Assignment& assignment, const std::string& name) {
-  const auto own = assignment.own.find(name);
-  return load_scenario(own == assignment.own.end() ? text_in_edition(name, assignment.edition) : own->second, name);
+Expected<Scenario> load_part(const OwnLessons& lessons, const std::string& name, std::uint32_t edition) {
+  const auto own = lessons.find(name);
+  return load_scenario(own == lessons.end() ? text_in_edition(name, edition) : own->second, name);
 }
 
 std::string without_markup(std::string text) {
@@ -63,31 +64,64 @@ std::string without_markup(std::string text) {
 
 Grader::Grader(const std::vector<HandedIn>& files, const std::optional<Assignment>& assignment, const OwnLessons& own,
                const GradingSeeds& seeds)
-    : seeds_(seeds) {
-  const Assignment& wanted = grades_.assignment = assignment ? *assignment : most_common_assignment(files);
-  grades_.assignment.own.insert(own.begin(), own.end());
+    : own_(assignment ? assignment->own : OwnLessons()), seeds_(seeds) {
+  own_.insert(own.begin(), own.end());
+  grades_.assignment = assignment;
+  if (assignment)
+    for (const std::string& name : assignment->scenarios) parts_.push_back({name, assignment->edition});
   for (const HandedIn& handed : files) {
     const std::string file = one_line(handed.file, 200);
-    const auto refuse = [&](std::string why) { grades_.refused.push_back({file, {{}, std::move(why)}}); };
     const auto* result = std::get_if<Result>(&handed.result);
+    const auto same = std::find_if(grades_.students.begin(), grades_.students.end(),
+                                   [&](const Student& student) { return result && student.result == *result; });
     if (!result)
       grades_.refused.push_back({file, std::get<InputError>(handed.result)});
-    else if (grades_.students.size() == kMostResults)
-      refuse(fmt::format("at most {} results are graded at a time", kMostResults));
-    else if (result->title != wanted.title)
-      refuse(fmt::format("found a result of the homework \"{}\", expected one of \"{}\"", result->title, wanted.title));
-    else if (result->assignment() != wanted)
-      refuse(fmt::format(
-          "this result has other lessons than {}. It was edited, or belongs to other homework with the same title",
-          assignment ? "the homework's link" : "the results that are graded"));
-    else
-      grades_.students.push_back({file, *result, {}, {}});
+    else if (same != grades_.students.end())
+      grades_.repeated.push_back({file, same->file});
+    else if (auto why = admit(file, *result))
+      grades_.refused.push_back({file, {{}, *std::move(why)}});
   }
   sort_stably(grades_.students, [](const Student& a, const Student& b) {
     return lower_case(a.result.student) < lower_case(b.result.student);
   });
   replayed_.resize(grades_.students.size());
   point_out_twins();
+}
+
+std::optional<std::string> Grader::admit(const std::string& file, const Result& result) {
+  if (grades_.students.size() == kMostResults)
+    return fmt::format("at most {} results are graded at a time", kMostResults);
+  if (grades_.assignment) {
+    if (result.assignment() != *grades_.assignment) return difference_from(*grades_.assignment, result.assignment());
+  } else {
+    const std::size_t before = parts_.size();
+    for (const Work& work : result.work)
+      if (index_of_part(work.scenario, result.edition) == parts_.size())
+        parts_.push_back({work.scenario, result.edition});
+    if (parts_.size() > kMostParts) {
+      parts_.resize(before);
+      return fmt::format("the results have more than {} different lessons; give the homework's link", kMostParts);
+    }
+  }
+  grades_.students.push_back({file, result, {}, {}});
+  return std::nullopt;
+}
+
+/// One past the last if there is none. Editions that have the same text share a part.
+std::size_t Grader::index_of_part(const std::string& name, std::uint32_t edition) const {
+  const auto is_it = [&](const Part& part) {
+    return part.name == name && text_in_edition(name, part.edition) == text_in_edition(name, edition);
+  };
+  return static_cast<std::size_t>(std::find_if(parts_.begin(), parts_.end(), is_it) - parts_.begin());
+}
+
+const Work* Grader::work_of(std::size_t student) const {
+  const Result& result = grades_.students[student].result;
+  if (grades_.assignment) return &result.work[part_];
+  for (const Work& work : result.work)
+    if (work.scenario == parts_[part_].name)
+      return index_of_part(work.scenario, result.edition) == part_ ? &work : nullptr;
+  return nullptr;
 }
 
 void Grader::point_out_twins() {
@@ -99,7 +133,9 @@ void Grader::point_out_twins() {
     for (const Student& other : grades_.students) {
       if (&other == &student) continue;
       if (!namesake && lower_case(other.result.student) == name) namesake = &other;
-      if (!twin && worked && std::equal(mine.work.begin(), mine.work.end(), other.result.work.begin(), is_same_work))
+      if (!twin && worked &&
+          std::equal(mine.work.begin(), mine.work.end(), other.result.work.begin(), other.result.work.end(),
+                     is_same_work))
         twin = &other;
     }
     if (!worked) student.notes.emplace_back("This result is empty: it has no answers and no goals.");
@@ -114,8 +150,7 @@ void Grader::point_out_twins() {
 std::size_t Grader::percent() const {
   const std::size_t students = grades_.students.size() + 1;
   return done() ? 100
-                : (100 * (part_ * students + student_) + (check_ ? check_->percent() : 0)) /
-                      (grades_.assignment.scenarios.size() * students);
+                : (100 * (part_ * students + student_) + (check_ ? check_->percent() : 0)) / (parts_.size() * students);
 }
 
 bool Grader::advance(std::uint64_t events) {
@@ -155,18 +190,18 @@ void Grader::skip_failed() {
 }
 
 void Grader::open_part() {
-  const std::string& name = grades_.assignment.scenarios[part_];
+  const std::string& name = parts_[part_].name;
   opened_ = true;
   task_ = first_task_ = grades_.tasks.size();
   scenario_.reset();
   editions_.clear();
   measured_ = 0;
-  auto loaded = load_part(grades_.assignment, name);
+  auto loaded = load_part(own_, name, parts_[part_].edition);
   if (auto* found = std::get_if<Scenario>(&loaded);
       found && (found->lesson || found->is_exercise() || found->challenge))
     scenario_ = std::make_unique<Scenario>(std::move(*found));
   // The student saw one lesson with the first part's title, and steps that were numbered through both parts.
-  const auto before = load_part(grades_.assignment, std::string(first_part_of(name)));
+  const auto before = load_part(own_, std::string(first_part_of(name)), parts_[part_].edition);
   const auto* first = std::get_if<Scenario>(&before);
   const std::size_t steps_before = first && first->lesson ? first->lesson->steps.size() : 0;
   const std::string& title = first ? first->title : scenario_ ? scenario_->title : name;
@@ -204,22 +239,24 @@ void Grader::open_part() {
 
 void Grader::add_edition(Scenario scenario) {
   std::string tasks = tasks_fingerprint(scenario);
-  if (std::none_of(grades_.students.begin(), grades_.students.end(),
-                   [&](const Student& student) { return student.result.work[part_].tasks == tasks; }))
-    return;
+  bool is_needed = false;
+  for (std::size_t student = 0; student < grades_.students.size(); ++student)
+    if (const Work* work = work_of(student)) is_needed = is_needed || work->tasks == tasks;
+  if (!is_needed) return;
   auto key = std::make_unique<lesson::AnswerKey>(scenario);
   editions_.push_back({std::move(scenario), std::move(tasks), std::move(key)});
 }
 
 void Grader::grade_task() {
   const Task& task = grades_.tasks[task_];
+  if (!work_of(student_)) return mark(Mark::not_in_file);
   if (!work().code.empty() && !is_code_allowed())
     return mark(Mark::unchecked,
                 "code is not sandboxed outside the browser. Grade it in the page, or add --allow-code");
   if (!scenario_ && task.scenario.starts_with(kOwnLesson))
     return mark(Mark::unchecked,
                 "the teacher's copy of this lesson is needed: add --homework with the link that you sent to the class. "
-                "In the page, open that link first");
+                "In the page, paste that link");
   if (!scenario_) return mark(Mark::unchecked, "this version of Netsplit does not have the lesson");
   if (work().empty()) return mark(Mark::missing);
   if (scenario_->challenge || scenario_->is_exercise()) {
@@ -311,7 +348,9 @@ void Grader::begin_replay(const ReachedGoal& goal) {
       run.link.commands.size() > kMostCommandsOfGoal)
     return mark(Mark::unchecked, "the replay would exceed the budget");
   replayed_[student_] += goal.events;
-  any_action_won_ = grades_.assignment.edition <= kEditionOfRelease10 && run.link.rules <= kRulesOfRelease10;
+  const std::uint32_t set_in =
+      grades_.assignment ? grades_.assignment->edition : grades_.students[student_].result.edition;
+  any_action_won_ = set_in <= kEditionOfRelease10 && run.link.rules <= kRulesOfRelease10;
   replay_ = std::make_unique<GoalReplay>(OpenedLink{run.link, *std::move(offered)}, *lesson, goal.step, goal.events);
 }
 

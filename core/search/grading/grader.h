@@ -9,6 +9,7 @@
 #include "core/homework/grades.h"
 #include "core/lesson/answer_key.h"
 #include "core/search/challenge/judge.h"
+#include "core/search/grading/handed_in.h"
 #include "core/search/grading/solution_check.h"
 
 namespace netsplit::homework {
@@ -19,16 +20,11 @@ inline constexpr std::uint64_t kMostEventsOfGoal = 5'000'000;
 inline constexpr std::uint64_t kMostEventsOfResult = 30'000'000;
 inline constexpr std::size_t kMostCommandsOfGoal = 1000;
 
-struct HandedIn {
-  std::string file;
-  Expected<Result> result;
-};
-
 /// Grades results in slices, one scenario after the other. It believes nothing that a result says about itself: it
 /// measures the right answers again, and replays each goal.
 class Grader {
  public:
-  /// Refuses results of any other assignment. Without one, it takes the one that most results have.
+  /// Refuses results of any other assignment. Without one, it marks whatever lessons each result holds.
   /// A teacher's own lessons come from the assignment or from `own`, and never from a result.
   Grader(const std::vector<HandedIn>& files, const std::optional<Assignment>& assignment, const OwnLessons& own = {},
          const GradingSeeds& seeds = {});
@@ -37,7 +33,7 @@ class Grader {
   bool advance(std::uint64_t events);
   /// Called after `advance` failed halfway: what it was working on cannot be checked.
   void skip_failed();
-  bool done() const { return part_ == grades_.assignment.scenarios.size(); }
+  bool done() const { return part_ == parts_.size(); }
   /// From 0 to 100.
   std::size_t percent() const;
   /// REQUIRES: done.
@@ -51,6 +47,15 @@ class Grader {
     std::unique_ptr<lesson::AnswerKey> key;
   };
 
+  /// A scenario that is graded.
+  struct Part {
+    std::string name;
+    std::uint32_t edition = kEdition;
+  };
+
+  /// Returns why the result cannot be graded; nothing if it is among the students now.
+  std::optional<std::string> admit(const std::string& file, const Result& result);
+  std::size_t index_of_part(const std::string& name, std::uint32_t edition) const;
   void add_edition(Scenario scenario);
   void point_out_twins();
   void open_part();
@@ -64,9 +69,13 @@ class Grader {
   void begin_replay(const ReachedGoal& goal);
   void end_replay(GoalReplay::Outcome outcome);
   void mark(Mark mark, std::string_view why = {});
-  const Work& work() const { return grades_.students[student_].result.work[part_]; }
+  /// Null if the result of that student lacks the open part.
+  const Work* work_of(std::size_t student) const;
+  const Work& work() const { return *work_of(student_); }
 
   Grades grades_;
+  std::vector<Part> parts_;
+  OwnLessons own_;
   std::vector<std::uint64_t> replayed_;  ///< events, for each student
   // The next mark is that of this student for this task, which belongs to this scenario of the assignment.
   std::size_t part_ = 0, student_ = 0, task_ = 0;

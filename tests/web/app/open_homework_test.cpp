@@ -13,6 +13,7 @@
 #include "web/base/built_in.h"
 #include "web/model/gallery/paths.h"
 #include "web/model/lesson/lesson_guide.h"
+#include "web/workbench/grade_book.h"
 
 namespace netsplit::open_homework_test {
 namespace {
@@ -94,6 +95,8 @@ TEST_CASE("homework that was begun before a lesson's correction is finished and 
   desk.page.keep(place, homework::result_text({"Week 4", "Ada", {begun}}));
   REQUIRE(desk.app->open_link(link));
   desk.rest();
+  desk.click("homework.who.0");
+  desk.rest();
   desk.click("homework.go_on");
   for (const char* action : {"go.2", "act.1"}) learn(desk, action);
   desk.rest();
@@ -130,6 +133,8 @@ TEST_CASE("a teacher finds lessons, picks them and copies a link", "[homework]")
   REQUIRE(desk.page.copied.starts_with("http://localhost/#hw1."));
   CHECK(std::get<homework::Assignment>(homework::read_link(desk.page.copied)) ==
         homework::Assignment{"week 3", {two_parts, two_parts + "_cured"}});
+  CHECK(has(desk.page.copied + '\n', desk.page.kept("homework/set")));
+  CHECK_FALSE(desk.page.kept("homework/set").empty());
   desk.click("homework.tour");
   desk.click("homework.copy");
   const auto with_tour = std::get<homework::Assignment>(homework::read_link(desk.page.copied)).scenarios;
@@ -189,13 +194,91 @@ TEST_CASE("a student's work outlasts the visit, and is graded beside a bad file"
   }
   Desk teacher;
   teacher.app->files().open_several({{"essay.pdf", "%PDF"}, {"ada.json", page.saved.at("homework-ada.json")}});
-  CHECK(has(csv_of(teacher), "\"ada\",\"ada.json\",2,2,2,0,0,\"\""));
+  CHECK(has(csv_of(teacher), "\"ada\",\"ada.json\",2,,,0,0,\"\""));
+  CHECK(teacher.has_widget("homework.no_totals"));
   CHECK(has(teacher.page.status, "Results graded: 1. Files refused: 1."));
+  REQUIRE(teacher.app->open_link(kLink));
+  teacher.rest();
+  const std::string table = csv_of(teacher);
+  CHECK(has(table, "\"ada\",\"ada.json\",2,2,2,0,0,\"\""));
+  CHECK_FALSE(teacher.has_widget("homework.tab.list"));
   REQUIRE(teacher.app->files().open_anything(page.saved.at("homework-ada.json"), "again.json"));
   teacher.rest();
-  CHECK(has(csv_of(teacher), "the same name: again.json"));
+  CHECK(csv_of(teacher) == table);
   teacher.click("homework.clear");
   CHECK(teacher.has_widget("homework.drop"));
+}
+
+TEST_CASE("a teacher's table survives a reload, and its totals are of the homework that was set", "[homework]") {
+  const std::string result = full_result();
+  auto lengthened = std::get<homework::Result>(homework::read_result(result));
+  lengthened.work.push_back({"course/paxos"});
+  Page page;
+  std::string table;
+  {
+    Desk desk({}, &page);
+    GradeBook(page).note_set({"Week 3", {kLesson}});
+    desk.app->files().open_several({{"eve.json", homework::result_text(lengthened)}, {"ada.json", result}});
+    desk.rest();
+    for (int i = 0; i < 2000 && !desk.has_widget("homework.csv"); ++i) desk.frame();
+    desk.click("homework.csv");
+    desk.rest();
+    table = std::exchange(page.saved.at("homework-Week-3.csv"), {});
+    CHECK(has(table, "\"ada.json\",2,2,2,0,0,"));
+    CHECK_FALSE(has(table, "eve.json"));
+  }
+  Desk desk({}, &page);
+  REQUIRE(desk.app->open_link('#' + page.hash));
+  for (int i = 0; i < 2000 && !desk.has_widget("homework.csv"); ++i) desk.frame();
+  desk.click("homework.csv");
+  desk.rest();
+  CHECK(page.saved.at("homework-Week-3.csv") == table);
+  CHECK_FALSE(desk.has_widget("homework.tab.list"));
+  desk.click("homework.clear");
+  desk.rest();
+  CHECK(page.kept("homework/handed_in").empty());
+}
+
+TEST_CASE("the next student at a computer starts afresh, and the first keeps their work", "[homework]") {
+  const std::string link = homework::link_to({"Week 3", {kLesson, "exercises/echo"}});
+  const std::string code = R"([{"name": "node.js", "text": "// by Ada"}])";
+  Page page;
+  std::string first;
+  {
+    Desk desk({}, &page);
+    REQUIRE(desk.app->open_link(link));
+    REQUIRE(desk.app->open_named(kLesson));
+    answer(desk, 1);
+    page.keep("code/exercises/echo", code);
+    first = hand_in(desk, page);
+    REQUIRE(has(first, "// by Ada"));
+  }
+  Desk desk({}, &page);
+  const auto choose = [&](const char* id) {
+    desk.rest();
+    CHECK_FALSE(desk.has_widget("homework.name"));
+    desk.click(id);
+    desk.rest();
+  };
+  REQUIRE(desk.app->open_link(link));
+  choose("homework.who.new");
+  CHECK(page.kept("code/exercises/echo").empty());
+  desk.click("homework.go_on");
+  answer(desk, 0);
+  show_homework(desk);
+  write(desk, "homework.name", "bob");
+  desk.click("homework.save");
+  desk.rest();
+  CHECK(work_in(page.saved.at("homework-bob.json")).answers == std::vector<homework::Answer>{{0, 0, "", false}});
+  CHECK_FALSE(has(page.saved.at("homework-bob.json"), "Ada"));
+
+  desk.click("homework.ask_who");
+  choose("homework.who.0");
+  CHECK(page.kept("code/exercises/echo") == code);
+  page.saved.clear();
+  desk.click("homework.save");
+  desk.rest();
+  CHECK(page.saved.at("homework-ada.json") == first);
 }
 
 TEST_CASE("earlier progress does not count for homework, and is not lost", "[homework]") {
@@ -214,6 +297,8 @@ TEST_CASE("earlier progress does not count for homework, and is not lost", "[hom
   CHECK_FALSE(desk.has_widget("homework.tab.list"));
   CHECK(desk.page.notes.at("lesson/" + kLesson) == earlier);
   REQUIRE(desk.app->files().open_anything("http://localhost/" + kLink, "pasted"));
+  desk.rest();
+  desk.click("homework.who.0");
   desk.rest();
   CHECK(desk.has_widget("homework.lesson." + kLesson));
   CHECK_FALSE(desk.has_widget("homework.go_on"));  // All is still done.

@@ -28,6 +28,8 @@ class ChallengeProgress {
   void note_win(std::size_t level, int points);
   /// The place of the player's design for the highest level, and of several the latest. Empty if no level was begun.
   std::string furthest_design() const;
+  /// Under which it is stored.
+  std::vector<std::string> keys() const { return {"wins/" + name_, "points/" + name_}; }
 
  private:
   std::vector<int> all_points() const;

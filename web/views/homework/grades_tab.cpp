@@ -19,6 +19,7 @@ Tone tone_of_grade(const homework::Tally& tally) {
 }
 
 std::string grade_words(std::string_view of, const homework::Tally& tally) {
+  if (tally.text().empty()) return trf("{}: not in this file. ", of);
   if (tally.text() == "-") return trf("{}: not begun. ", of);
   return trf("{}: {} of {}{}{}. ", of, tally.right, tally.tasks,
              tally.unchecked > 0 ? trf(", and {} cannot be checked", tally.unchecked) : "",
@@ -42,8 +43,9 @@ void HomeworkSheet::draw_seeds(const PanelContext& context, const homework::Grad
     context.ask(request::Homework{"seeds", first_seed_});
 }
 
-void HomeworkSheet::draw_grading(const PanelContext& context, const homework::Grader* grader) {
+void HomeworkSheet::draw_grading(const PanelContext& context, const Grading& grading) {
   const Ui& ui = context.ui;
+  const homework::Grader* grader = grading.grader;
   if (grader && !grader->done()) {
     paragraph(ui, context.fonts().regular14, context.colours().text,
               trf("Measuring the answers and replaying the goals: {} %", grader->percent()));
@@ -52,7 +54,9 @@ void HomeworkSheet::draw_grading(const PanelContext& context, const homework::Gr
     return;
   }
   const bool graded = grader && !grader->grades().students.empty();
-  if (!grader) note(ui, "homework.drop", tr("Drop your students' result files on this page, or choose them here."));
+  if (!grader)
+    note(ui, "homework.drop",
+         tr("Drop your students' results on this page, as files, a folder or a zip file, or choose them here."));
   if (graded &&
       press(ui, "homework.csv", {.icon = ICON_DOWNLOAD, .label = tr("Save CSV"), .kind = ButtonKind::primary}))
     context.ask(request::Homework{"csv", {}});
@@ -62,6 +66,11 @@ void HomeworkSheet::draw_grading(const PanelContext& context, const homework::Gr
   if (press(ui, "homework.add", add, graded)) context.ask(request::OpenFile{});
   if (grader && press(ui, "homework.clear", {.label = tr("Clear"), .kind = ButtonKind::quiet}, true))
     context.ask(request::Homework{"clear", {}});
+  if (grader && grading.is_stored)
+    note(ui, "homework.kept", tr("These results stay in this browser until you clear them."));
+  if (grader && !grading.is_stored)
+    note(ui, "homework.not_kept", tr("This browser cannot store these results. Save the CSV before you leave."),
+         Tone::waiting);
   if (grader) draw_seeds(context, grader->grades());
   if (grader) draw_grades(ui, grader->grades());
   heading(ui, tr("What can be forged"));
@@ -77,7 +86,7 @@ void HomeworkSheet::draw_grades(const Ui& ui, const homework::Grades& grades) {
   const std::string summary =
       trf("Results graded: {}. Files refused: {}.", grades.students.size(), grades.refused.size());
   if (!std::exchange(grades_told_, true)) news_ = summary;
-  paragraph(ui, ui.theme.fonts.semibold17, ui.theme.colours.text, grades.assignment.title);
+  paragraph(ui, ui.theme.fonts.semibold17, ui.theme.colours.text, grades.title());
   note(ui, "homework.summary", summary);
   std::size_t notes = 0;
   const auto tell = [&](const std::string& text, Tone tone) {
@@ -85,7 +94,11 @@ void HomeworkSheet::draw_grades(const Ui& ui, const homework::Grades& grades) {
   };
   for (const auto& [file, error] : grades.refused)
     tell(fmt::format("{}{}{}: {}", file, error.path.empty() ? "" : ", ", error.path, error.message), Tone::bad);
+  for (const auto& repeated : grades.repeated) tell(repeated.sentence(), Tone::plain);
   if (grades.students.empty()) return;
+  if (!grades.assignment)
+    note(ui, "homework.no_totals",
+         tr("This is what each file holds. For totals, paste the link that you sent to the class."), Tone::waiting);
   // Lessons that do not fit continue in another table below.
   const auto fit =
       static_cast<std::size_t>(std::max(2.0f, (ImGui::GetContentRegionAvail().x - kLeastName) / kGradeCell)) - 1;
@@ -129,7 +142,7 @@ void HomeworkSheet::draw_columns(const Ui& ui, const homework::Grades& grades, s
     cell(column, 5, column == 0 ? fonts.semibold14 : fonts.regular14,
          tone == Tone::plain ? colours.text : ui.theme.tone(tone), tally.text());
   };
-  head(0, tr("Total"), grades.tasks.size());
+  if (grades.assignment) head(0, tr("Total"), grades.tasks.size());
   for (std::size_t i = first; i < end; ++i) head(i - first + 1, trf("L{}", i + 1), grades.lessons[i].tasks);
   ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, ImVec2(0, 0));
   ImGui::Dummy({width, 38});
@@ -143,8 +156,9 @@ void HomeworkSheet::draw_columns(const Ui& ui, const homework::Grades& grades, s
     if (ImGui::IsItemHovered()) out.AddRectFilled(at, max, colours.hovered);
     out.AddLine(at, {max.x, at.y}, colours.hairline);
     draw_text_cut(out, fonts.regular14, {at.x + 4, at.y + 5}, names - 8, colours.text, student.result.student);
-    points(0, grades.total(student));
-    std::string words = grade_words(student.result.student, grades.total(student));
+    if (grades.assignment) points(0, grades.total(student));
+    std::string words =
+        grades.assignment ? grade_words(student.result.student, grades.total(student)) : student.result.student + ". ";
     for (std::size_t i = first; i < end; ++i) {
       const homework::Tally tally = grades.in_lesson(student, i);
       points(i - first + 1, tally);

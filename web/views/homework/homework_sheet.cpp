@@ -52,10 +52,12 @@ void HomeworkSheet::open(HomeworkList list, std::optional<Tab> tab,
   std::erase_if(picked_,
                 [&](const std::string& name) { return name.starts_with(kOwnScenarios) && own_text_(name).empty(); });
   list_ = std::move(list);
-  tab_ = tab.value_or(!list_.rows.empty() ? Tab::list : tab_ == Tab::list ? Tab::set : tab_);
+  tab_ = tab.value_or(list_.has_homework() ? Tab::list : tab_ == Tab::list ? Tab::set : tab_);
   found_stale_ = to_top_ = true;
   grades_told_ = false;
-  if (tab_ == Tab::list) news_ = trf("Your homework: {}. Tab leads through its lessons.", list_.title);
+  if (tab_ == Tab::list)
+    news_ = list_.asks_who ? trf("Homework: {}. Who is working? Tab leads through the choices.", list_.title)
+                           : trf("Your homework: {}. Tab leads through its lessons.", list_.title);
 }
 
 std::optional<std::string> HomeworkSheet::news() {
@@ -64,8 +66,8 @@ std::optional<std::string> HomeworkSheet::news() {
   return focused_;
 }
 
-bool HomeworkSheet::draw(const PanelContext& context, std::span<const GalleryEntry> lessons,
-                         const homework::Grader* grader, bool copied) {
+bool HomeworkSheet::draw(const PanelContext& context, std::span<const GalleryEntry> lessons, const Grading& grading,
+                         bool copied) {
   bool open = true;
   const ImVec2 size{880, ImGui::GetIO().DisplaySize.y - (context.phone ? 16.0f : 48.0f)};
   if (!begin_sheet(context.ui, "homework", tr("Homework"), size, open)) return open;
@@ -75,8 +77,8 @@ bool HomeworkSheet::draw(const PanelContext& context, std::span<const GalleryEnt
   const bool finger = context.ui.touch || ImGui::GetIO().MouseSource == ImGuiMouseSource_TouchScreen;
   scroll_by_finger({context.ui.theme, context.ui.log, finger});
   draw_tabs(context);
-  if (tab_ == Tab::list) draw_list(context);
-  if (tab_ == Tab::grades) draw_grading(context, grader);
+  if (tab_ == Tab::list) list_.asks_who ? draw_students(context) : draw_list(context);
+  if (tab_ == Tab::grades) draw_grading(context, grading);
   if (tab_ == Tab::set) {
     draw_link(context, lessons, copied);
     draw_picker(context.ui, lessons);
@@ -143,9 +145,24 @@ void HomeworkSheet::draw_tabs(const PanelContext& context) {
     if (is_press(tabs.offer(id, name, tab_ == tab))) tab_ = tab;
     describe_item(tab_ == tab ? trf("{}, shown", name) : name);
   };
-  if (!list_.rows.empty()) offer("list", tr("Your list"), Tab::list);
+  if (list_.has_homework()) offer("list", tr("Your list"), Tab::list);
   offer("set", tr("Set homework"), Tab::set);
   offer("grades", tr("Grade"), Tab::grades);
+}
+
+void HomeworkSheet::draw_students(const PanelContext& context) {
+  const Ui& ui = context.ui;
+  paragraph(ui, context.fonts().semibold22, context.colours().text, list_.title);
+  heading(ui, tr("Who is working?"));
+  note(ui, "homework.who", tr("This homework has been begun in this browser. Each student's work is kept apart."));
+  for (const HomeworkList::Student& each : list_.students) {
+    const std::string name =
+        each.name.empty() ? trf("Student {}, who has typed no name yet", each.seat + 1) : each.name;
+    if (row(ui, fmt::format("homework.who.{}", each.seat), {ICON_PLAY, Tone::active, name, tr("continue")}))
+      context.ask(request::Homework{"student", std::to_string(each.seat)});
+  }
+  if (row(ui, "homework.who.new", {ICON_PLUS, Tone::active, tr("Somebody else"), tr("start afresh")}))
+    context.ask(request::Homework{"student", {}});
 }
 
 void HomeworkSheet::draw_list(const PanelContext& context) {
@@ -205,6 +222,10 @@ void HomeworkSheet::draw_hand_in(const PanelContext& context, std::size_t open_t
                         .tip = tr("Its link brings it back, with all that you did"),
                         .kind = ButtonKind::quiet};
   if (press(ui, "homework.put_away", away)) context.ask(request::Homework{"put_away", {}});
+  const ButtonLook other{.label = tr("Change student"),
+                         .tip = tr("Somebody else starts afresh, and your work stays"),
+                         .kind = ButtonKind::quiet};
+  if (list_.stored && press(ui, "homework.ask_who", other, true)) context.ask(request::Homework{"ask_who", {}});
 }
 
 void HomeworkSheet::pick_only(const std::string& scenario, std::string title) {

@@ -25,10 +25,19 @@ struct HomeworkList {
     std::size_t done = 0;
     std::size_t tasks = 0;
   };
+  /// Somebody who has worked on this homework in this browser.
+  struct Student {
+    std::size_t seat = 0;
+    std::string name;  ///< empty until they type one
+  };
   std::string title;
   std::string student;
   bool stored = true;
   std::vector<Row> rows;  ///< none without a homework
+  bool asks_who = false;  ///< It has no rows until the reader says who is working.
+  std::vector<Student> students = {};
+
+  bool has_homework() const { return asks_who || !rows.empty(); }
 };
 
 /// The sheet on which a teacher sets and grades homework, and a student hands it in.
@@ -42,9 +51,13 @@ class HomeworkSheet {
   /// `own_text` returns one of the reader's own scenarios.
   void open(HomeworkList list, std::optional<Tab> tab, std::function<std::string(const std::string&)> own_text);
   void pick_only(const std::string& scenario, std::string title);
-  /// `grader` is null without results. `copied`: the link has reached the clipboard. False once the sheet is closed.
-  bool draw(const PanelContext& context, std::span<const GalleryEntry> lessons, const homework::Grader* grader,
-            bool copied);
+  struct Grading {
+    const homework::Grader* grader = nullptr;  ///< null without results
+    bool is_stored = true;                     ///< the results survive a reload
+  };
+  bool shows_grades() const { return tab_ == Tab::grades; }
+  /// `copied`: the link has reached the clipboard. False once the sheet is closed.
+  bool draw(const PanelContext& context, std::span<const GalleryEntry> lessons, const Grading& grading, bool copied);
   /// What a screen reader should say: the newly focused item, or what has changed. Each is returned once.
   std::optional<std::string> news();
 
@@ -62,6 +75,7 @@ class HomeworkSheet {
   void note(const Ui& ui, const std::string& id, std::string_view text, Tone tone = Tone::plain);
   void draw_tabs(const PanelContext& context);
   void draw_list(const PanelContext& context);
+  void draw_students(const PanelContext& context);
   void draw_hand_in(const PanelContext& context, std::size_t open_tasks);
   const std::string& current_link();
   void draw_link(const PanelContext& context, std::span<const GalleryEntry> lessons, bool copied);
@@ -69,7 +83,7 @@ class HomeworkSheet {
   void find(std::span<const GalleryEntry> lessons);
   void pick(std::string_view scenario);
   // grades_tab.cpp
-  void draw_grading(const PanelContext& context, const homework::Grader* grader);
+  void draw_grading(const PanelContext& context, const Grading& grading);
   void draw_seeds(const PanelContext& context, const homework::Grades& grades);
   void draw_grades(const Ui& ui, const homework::Grades& grades);
   void draw_columns(const Ui& ui, const homework::Grades& grades, std::size_t first, std::size_t count);
