@@ -11,7 +11,7 @@
 
 namespace netsplit::lesson {
 
-/// The incident's actions follow `first_action`. Links hold these numbers.
+/// The incident's actions follow `first_action`. Links hold these numbers, and ids (moves.h).
 enum class IncidentMove : std::uint8_t { dashboards, logs, traces, changes, wait, first_action };
 inline bool is_look(IncidentMove move) { return move < IncidentMove::wait; }
 inline IncidentMove action_move(std::size_t action) {

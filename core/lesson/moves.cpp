@@ -7,7 +7,9 @@
 #include <charconv>
 #include <utility>
 
+#include "core/base/hash.h"
 #include "core/base/leading_number.h"
+#include "core/lesson/incident_play.h"
 
 namespace netsplit {
 namespace {
@@ -33,6 +35,13 @@ std::optional<FigureMoves::NodeChange> read_node_change(std::string_view text) {
   return change;
 }
 
+/// Empty for a move that is no action.
+std::string id_of_move(const Incident& incident, std::size_t move) {
+  const auto first = static_cast<std::size_t>(lesson::IncidentMove::first_action);
+  if (move < first || move - first >= incident.actions.size()) return {};
+  return fmt::format("_{:06x}", fnv1a(incident.actions[move - first].label) & 0xffffffU);
+}
+
 }  // namespace
 
 std::string numbered_view(std::string_view name, const std::vector<std::size_t>& numbers) {
@@ -49,6 +58,30 @@ std::optional<std::vector<std::size_t>> numbers_of_view(std::string_view name, s
 
 bool is_view_with_moves(std::string_view view) {
   return numbers_of_view(kFigureView, view) || numbers_of_view(kIncidentView, view);
+}
+
+std::string incident_view(const Incident& incident, const std::vector<std::size_t>& moves) {
+  std::string view(kIncidentView);
+  for (const std::size_t move : moves)
+    view += fmt::format("{}{}{}", view == kIncidentView ? '/' : '.', move, id_of_move(incident, move));
+  return view;
+}
+
+std::optional<std::vector<std::size_t>> incident_moves(const Incident& incident, std::string_view view) {
+  auto moves = numbers_of_view(kIncidentView, view);
+  if (!moves) return std::nullopt;
+  std::size_t at = view.find('/');
+  for (std::size_t& move : *moves) {
+    const std::size_t end = view.find('.', at + 1);
+    const std::string_view written = view.substr(at + 1, end - at - 1);
+    const std::string_view id = written.substr(std::min(written.find('_'), written.size()));
+    for (std::size_t action = 0; action < incident.actions.size() && !id.empty() && id_of_move(incident, move) != id;
+         ++action)
+      if (const auto other = static_cast<std::size_t>(lesson::action_move(action)); id_of_move(incident, other) == id)
+        move = other;
+    at = end;
+  }
+  return moves;
 }
 
 bool has_hash_of_moves(const Link& link) { return link.records_hash != 0 && link.rules > kRulesOfRelease10; }

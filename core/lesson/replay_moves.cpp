@@ -49,7 +49,7 @@ Expected<Source> with_moves_played(Source source) {
   if (const auto figure = figure_of(source.scenario))
     if (auto moves = figure_moves(*figure, view)) return play_figure(source, *figure, *std::move(moves));
   if (const auto incident = incident_of(source.scenario))
-    if (const auto moves = numbers_of_view(kIncidentView, view)) return play_incident(source, *incident, *moves);
+    if (const auto moves = incident_moves(*incident, view)) return play_incident(source, *incident, *moves);
   source.link->view.clear();
   return source;
 }

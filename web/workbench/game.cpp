@@ -11,9 +11,9 @@
 namespace netsplit {
 
 bool Game::begin(const Scenario& scenario, std::string_view view, const std::optional<Link>& promised) {
-  const auto moves = numbers_of_view(kIncidentView, view);
-  auto incident = moves ? incident_of(scenario) : std::nullopt;
-  if (!incident) return false;
+  auto incident = numbers_of_view(kIncidentView, view) ? incident_of(scenario) : std::nullopt;
+  const auto moves = incident ? incident_moves(*incident, view) : std::nullopt;
+  if (!incident || !moves) return false;
   auto traced = lesson::incident_run(scenario);
   if (const auto* error = std::get_if<InputError>(&traced)) {
     session_.notifier.tell({Tone::bad, tr("This setting does not work here"), error->path, error->message},

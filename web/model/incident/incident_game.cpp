@@ -95,7 +95,7 @@ std::optional<Duration> IncidentGame::best_downtime() const {
 std::string IncidentGame::view() const {
   std::vector<std::size_t> numbers;
   for (const auto& made : play_.moves()) numbers.push_back(static_cast<std::size_t>(made.move));
-  return numbered_view(kIncidentView, numbers);
+  return incident_view(incident_, numbers);
 }
 
 }  // namespace netsplit
