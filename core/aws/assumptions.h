@@ -34,6 +34,7 @@ inline constexpr AssumptionKind kAssumptions[] = {
     {"bucket-owner", "the bucket belongs to the account {}"},
     {"other-resource", "{} is the policy of another resource"},
     {"policy-replaces", "the {} that was given replaces the one in the account"},
+    {"whole-descriptions", "The descriptions are filtered at most by VPC, so no rule or route table is left out."},
     {"private-address", "{} is called at its private address, not its public one."},
     {"policies-allow", "Policies allow the call: only the network is checked."},
     {"subnet-host", "The host in {} has {} public address{}."},

@@ -1,5 +1,6 @@
 #include "core/cli/capacity.h"
 
+#include "core/cli/import.h"
 #include "core/cli/output.h"
 #include "core/cli/program.h"
 #include "core/cli/progress.h"
@@ -41,10 +42,12 @@ int report_capacity(const CapacityRequest& request) {
       });
   progress.clear();
   if (!found) return kStopped;
-  if (request.json)
-    print(capacity::capacity_json(scenario, *found));
-  else
+  if (request.json) {
+    print(capacity::capacity_json(scenario, *found, request.what.review.assumptions));
+  } else {
+    print_input_limits(request.what.review);
     say_lines(capacity::capacity_text(scenario, *found));
+  }
   return exit_status(found->status());
 }
 

@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <atomic>
 
+#include "core/cli/import.h"
 #include "core/cli/output.h"
 #include "core/cli/program.h"
 #include "core/cli/progress.h"
@@ -85,6 +86,7 @@ int cure(const CureRequest& request) {
   if (request.json) {
     print(search::cures_json(search, &trial));
   } else {
+    print_input_limits(request.what.review);
     say_lines(search::cures_text(search, run_arguments(request.what, request.load), request.verbose));
     for (const std::string& line : search::caveat_lines(trial)) say_wrapped({}, line);
     if (has_caveats)

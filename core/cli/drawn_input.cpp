@@ -157,7 +157,7 @@ std::optional<DrawnInput> draw_input(const InputArguments& arguments, std::span<
   input.notes.push_back(fmt::format("taken: a drawing of {} and {}", traces::counted(drawing->parts, "part"),
                                     traces::counted(drawing->lines, "line")));
   for (const drawn::RemarkLine& line : drawing->remarks)
-    input.notes.push_back(fmt::format("{}: {}", topic_word(line.topic), line.text));
+    if (!line.is_limit) input.notes.push_back(fmt::format("{}: {}", topic_word(line.topic), line.text));
   return input;
 }
 
@@ -190,6 +190,10 @@ int print_imported(InputArguments arguments) {
     const std::optional<std::string> text = regular_file_text(path);
     return !text || traces::looks_like_traces(*text) || !drawn::DrawingFiles().add_file({path, *text});
   };
+  if (arguments.words.size() == 1)
+    if (const auto text = regular_file_text(arguments.words[0]);
+        text && text->find_first_not_of(" \t\r\n") == std::string::npos)
+      return bad_input(arguments.words[0], {"", "found an empty file, expected a Compose file, manifests or traces"});
   if (arguments.draws != InputArguments::Draws::always &&
       std::all_of(arguments.words.begin(), arguments.words.end(), is_traces))
     return print_imported_traces(arguments.words, arguments.assumptions);

@@ -6,6 +6,7 @@
 
 #include "core/cli/output.h"
 #include "core/protocols/importer.h"
+#include "core/protocols/input_limit.h"
 #include "core/scenario/document/document.h"
 
 namespace netsplit::cli {
@@ -13,6 +14,11 @@ namespace netsplit::cli {
 void print_caveats(const Scenario& scenario) {
   if (!scenario.doubts.empty()) say("COULD CHANGE THE ANSWER\n");
   for (const InputCaveat& caveat : scenario.doubts) say("  {}\n", caveat.text);
+  if (scenario.review) print_input_limits(*scenario.review);
+}
+
+void print_input_limits(const InputReview& review) {
+  for (const std::string& line : input_limits(review)) say("Cut by a limit: {}\n", line);
 }
 
 std::vector<std::string> input_warnings(const Scenario& scenario) {

@@ -10,6 +10,8 @@ namespace netsplit::cli {
 
 /// Prints the lines of imported files that could change the answer.
 void print_caveats(const Scenario& scenario);
+/// Prints what a limit has cut off the input. `print_caveats` does that too.
+void print_input_limits(const InputReview& review);
 /// What is wrong in imported files, such as a monitor that scrapes nothing.
 std::vector<std::string> input_warnings(const Scenario& scenario);
 /// Prints what the scenario holds of imported files that has no effect.

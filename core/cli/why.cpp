@@ -3,6 +3,7 @@
 #include <span>
 
 #include "core/cli/broken_claim.h"
+#include "core/cli/import.h"
 #include "core/cli/output.h"
 #include "core/cli/program.h"
 #include "core/cli/progress.h"
@@ -88,10 +89,12 @@ int why(const WhyRequest& request) {
     if (const auto* error = std::get_if<InputError>(&chosen)) return bad_input(request.what, *error);
     inquiry.keep_only(request.claim);
   }
-  if (request.json)
+  if (request.json) {
     print(inquiry.json(request.require));
-  else
+  } else {
+    print_input_limits(request.what.review);
     say_inquiry(inquiry, request.verbose);
+  }
   return exit_status(search::assess(inquiry.evidence().trial()).status(request.require));
 }
 

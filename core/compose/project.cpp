@@ -32,7 +32,8 @@ class ProjectReader {
   Project project;
 
   Variables variables_in_folder(const std::string& folder) {
-    return parse_env_file(text_at(joined_path(folder, ".env")).value_or(""));
+    const std::string path = joined_path(folder, ".env");
+    return read_env_file(text_at(path).value_or(""), path);
   }
 
   /// The long forms of the services of these files, by name.
@@ -73,7 +74,7 @@ class ProjectReader {
       const std::optional<std::string> text = text_at(path.key);
       if (!text && path == true) project.missing_files.insert(path.key);
       service.has_unread_files = service.has_unread_files || !text;
-      for (const auto& [name, value] : parse_env_file(text.value_or(""), known)) {
+      for (const auto& [name, value] : read_env_file(text.value_or(""), path.key, known)) {
         spend(value.size(), path.key);
         from_files[name] = value;
         known.emplace(name, value);
@@ -148,7 +149,8 @@ class ProjectReader {
     Variables variables = outer;
     if (!entry["env_file"]) variables.merge(variables_in_folder(folder_of(files.front().path)));
     for (const Datum& path : entry["env_file"].each())
-      if (path) variables.merge(parse_env_file(text_at(joined_path(origin.folder, path.text)).value_or(""), outer));
+      if (path)
+        variables.merge(read_env_file(text_at(joined_path(origin.folder, path.text)).value_or(""), path.text, outer));
     return merged_services(files, variables, depth + 1);
   }
 

@@ -3,14 +3,15 @@
 #include <algorithm>
 
 #include "core/base/ascii.h"
+#include "core/text/file_error.h"
 #include "core/text/words.h"
 
 namespace netsplit::compose_spec {
 namespace {
 
+constexpr std::size_t kMostAssignments = 2'000;
 constexpr std::size_t kLongestExpansion = 64 * 1024;
 constexpr int kDeepestDefault = 16;
-constexpr std::size_t kMostAssignments = 2'000;
 
 std::size_t name_length(std::string_view text) {
   std::size_t length = 0;
@@ -124,7 +125,7 @@ Interpolated interpolate(std::string_view text, const Variables& variables, Unse
 Variables parse_env_file(std::string_view text, const Variables& outer) {
   Variables own;
   Variables all = outer;
-  while (!text.empty() && own.size() < kMostAssignments) {
+  while (!text.empty() && own.size() <= kMostAssignments) {
     const std::size_t mark = text.find_first_of("=:#\n");
     if (mark == text.npos || text[mark] == '#' || text[mark] == '\n') {
       take_line(text);
@@ -146,6 +147,12 @@ Variables parse_env_file(std::string_view text, const Variables& outer) {
     if (!outer.contains(name)) all[std::string(name)] = value;
     own[std::string(name)] = std::move(value);
   }
+  return own;
+}
+
+Variables read_env_file(std::string_view text, const std::string& file, const Variables& outer) {
+  Variables own = parse_env_file(text, outer);
+  if (own.size() > kMostAssignments) throw FileError("found more than 2,000 variables, expected fewer", {file});
   return own;
 }
 

@@ -21,6 +21,9 @@ struct Interpolated {
 Interpolated interpolate(std::string_view text, const Variables& variables, Unset unset = Unset::empty);
 
 /// The assignments of a `.env` file or an `env_file`. Values may use `outer` and earlier lines. Other lines are skipped.
+/// Throws a FileError about `file` if there are too many.
+Variables read_env_file(std::string_view text, const std::string& file, const Variables& outer = {});
+/// For a first look, which stops at that limit and never throws.
 Variables parse_env_file(std::string_view text, const Variables& outer = {});
 
 }  // namespace netsplit::compose_spec

@@ -40,6 +40,8 @@ struct Remark {
     no_callee,
     circle,
     too_many_lines,
+    too_large,
+    too_many_settings,
     // Guessed.
     product,
     outside,
@@ -52,7 +54,6 @@ struct Remark {
     one_of_many,
     stand_in,
     cpu_share,
-    fewer_replicas,
     measured,
   };
   Kind kind = Kind::tool;

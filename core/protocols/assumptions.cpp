@@ -8,6 +8,7 @@
 
 #include "core/protocols/application.h"
 #include "core/protocols/importer.h"
+#include "core/protocols/input_limit.h"
 #include "core/text/plain_text.h"
 
 namespace netsplit {
@@ -26,6 +27,7 @@ constexpr AssumptionKind kCommonAssumptions[] = {
      "meanwhile are no finding."},
     {"regional-parts", "A part that has a region and no zone is a managed service, and does not fail: {}.", nullptr,
      ReportLevel::warning},
+    {kInputLimit, "{}", nullptr, ReportLevel::warning},
     // Of a scenario that is made from traces.
     {"capacity",
      "Capacity: each service has room for four times its recorded load. Its own time is CPU time, with a core for each "

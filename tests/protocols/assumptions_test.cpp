@@ -70,8 +70,8 @@ std::vector<Texts> samples() {
       {"acks=all\nqueue.buffering.max.ms=5\nmessage.timeout.ms=60000"},
       {"spring.kafka.producer.acks=${ACKS:all}",
        "spring.config.activate.on.profile=live\nspring.kafka.producer.acks=1"},
-      {object("kafka.strimzi.io/v1beta2", "KafkaTopic", "a", "spec: {replicas: 3}") +
-       object("kafka.strimzi.io/v1beta2", "KafkaTopic", "b", "spec: {replicas: 3}") +
+      {object("kafka.strimzi.io/v1beta2", "KafkaTopic", "a", "spec: {replicas: 3, partitions: 50}") +
+       object("kafka.strimzi.io/v1beta2", "KafkaTopic", "b", "spec: {replicas: 3, partitions: 50}") +
        object("policy/v1", "PodDisruptionBudget", "p",
               "spec: {maxUnavailable: 1, selector: {matchLabels: {strimzi.io/cluster: k}}}")},
       {R"({"version": 1, "nodes": [{"name": "s1..s15", "role": "raft.server"}]})",

@@ -117,6 +117,8 @@ void spread_in_network(const network::Network& network, const Tree& tree, std::s
                                cut_off == 0 ? "no other is known to lose a route"
                                             : count_of(cut_off, "other loses a route", "others lose a route"));
   radius.limits.insert(radius.limits.end(), network.doubts.begin(), network.doubts.end());
+  for (const Assumption& assumed : network.assumed)
+    if (assumed.id() == "whole-descriptions") radius.limits.push_back("Assumed: " + assumed.text());
   radius.limits.emplace_back(
       "The files do not say what calls what. Callers, quorums and capacity are not judged, so more may "
       "fail.");

@@ -81,6 +81,7 @@ Expected<Loaded> load_network(const std::vector<InputFile>& files, const Paramet
     loaded.skipped.push_back(file.name);
   }
   read_descriptions(descriptions, loaded.network);
+  if (!descriptions.empty()) assume_once(loaded.network.assumed, assumption("whole-descriptions"));
   for (FileRoot& one : templates) {
     one.environment = environments[one.file];
     one.assumed_environment = use.assumed_environment;

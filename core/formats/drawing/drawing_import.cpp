@@ -9,6 +9,7 @@
 #include "core/edit/draft_names.h"
 #include "core/formats/drawing/drawing_writer.h"
 #include "core/protocols/family_tools.h"
+#include "core/protocols/input_limit.h"
 #include "core/scenario/document/document.h"
 #include "core/text/plain_text.h"
 #include "core/text/words.h"
@@ -105,6 +106,8 @@ std::vector<Assumption> assumptions_of(std::span<const Part> parts, const Drawin
   if (!files.compose.empty() &&
       (stated_value(files.overrides, "profiles") || std::any_of(remarks.begin(), remarks.end(), is_off)))
     all.assume("profiles");
+  for (const RemarkLine& line : remark_lines(remarks))
+    if (line.is_limit) all.assume(kInputLimit, {line.text});
   return std::move(all.assumed);
 }
 

@@ -26,7 +26,8 @@ constexpr std::size_t kMostRoutes = 50;
 constexpr std::size_t kMostBoxesOfUsers = 3;
 constexpr std::size_t kMostBoxesWithoutPositions = 6;
 constexpr std::size_t kMostLineLabels = 200;
-constexpr std::int64_t kMostReplicas = 100;
+/// Of a scenario's nodes, this leaves room for the users and for Kafka's controllers.
+constexpr std::int64_t kMostReplicasInAll = 1'000;
 constexpr std::int64_t kMostServersOfStore = 7;
 constexpr std::int64_t kUsualPool = 10;
 constexpr std::int64_t kConnectionsForPools = 90;  ///< Of the 100 that PostgreSQL allows by default.
@@ -64,13 +65,33 @@ struct Clients {
   bool are_assumed = false;
 };
 
+std::int64_t replicas_within(const Part& part, std::int64_t most) {
+  const PartType type = part.type();
+  const bool is_single = type == PartType::cache || type == PartType::queue || type == PartType::object_store;
+  return std::clamp<std::int64_t>(part.workload.replicas, 1,
+                                  is_single        ? 1
+                                  : is_store(type) ? kMostServersOfStore
+                                                   : most);
+}
+
+/// The most that one part may have so that all fit. Only the largest parts are cut.
+std::int64_t most_replicas_of(std::span<const Part> parts) {
+  for (std::int64_t most = kMostReplicasInAll; most > 1; --most) {
+    std::int64_t all = 0;
+    for (const Part& part : parts) all += replicas_within(part, most);
+    if (all <= kMostReplicasInAll) return most;
+  }
+  return 1;
+}
+
 class DrawingWriter {
  public:
   DrawingWriter(std::span<const Part> parts, std::span<const Size> sizes, std::vector<Remark>& remarks)
       : parts_(parts), sizes_(sizes), plans_(parts.size()), remarks_(remarks) {}
 
   Datum write() && {
-    for (std::size_t i = 0; i < parts_.size(); ++i) size_up(i);
+    const std::int64_t most_replicas = most_replicas_of(parts_);
+    for (std::size_t i = 0; i < parts_.size(); ++i) size_up(i, most_replicas);
     for (std::size_t i = parts_.size(); i-- > 0;) plan_calls(i);
     group_clients();
     const double load = easy_load();
@@ -91,6 +112,13 @@ class DrawingWriter {
  private:
   PartType type(std::size_t part) const { return parts_[part].type(); }
   void remark(Remark::Kind kind, std::size_t part) { remarks_.push_back({kind, parts_[part].workload.name}); }
+
+  void remark_on_cut(std::size_t part, std::int64_t drawn, std::int64_t written, std::string_view what) {
+    if (drawn < written)
+      remarks_.push_back(
+          {Remark::Kind::too_large,
+           fmt::format("{} has {} of {} {}", one_line(parts_[part].workload.name, 24), drawn, written, what)});
+  }
 
   /// The name of an entry with so many nodes, of which none has a name that is taken.
   std::string claim_name(std::string_view words, std::int64_t count, std::string* stem = nullptr) {
@@ -114,18 +142,16 @@ class DrawingWriter {
   }
 
   /// Cores are whole, so with a share of one the work takes that much longer.
-  void size_up(std::size_t part) {
+  void size_up(std::size_t part, std::int64_t most_replicas) {
     constexpr std::int64_t kMostCores = 256;
     const Size& size = sizes_[part];
     Plan& plan = plans_[part];
-    const bool is_single =
-        type(part) == PartType::cache || type(part) == PartType::queue || type(part) == PartType::object_store;
-    const std::int64_t most = is_single ? 1 : is_store(type(part)) ? kMostServersOfStore : kMostReplicas;
-    plan.count = std::clamp<std::int64_t>(parts_[part].workload.replicas, 1, most);
-    if (plan.count < parts_[part].workload.replicas) remark(Remark::Kind::fewer_replicas, part);
+    plan.count = replicas_within(parts_[part], most_replicas);
+    remark_on_cut(part, plan.count, parts_[part].workload.replicas, "replicas");
     plan.nodes = claim_name(parts_[part].workload.name, plan.count, &plan.stem);
     const std::int64_t millicores = size.millicores > 0 ? std::min(size.millicores, kMostCores * 1000) : 1000;
     plan.cores = (millicores + 999) / 1000;
+    remark_on_cut(part, plan.cores, (size.millicores + 999) / 1000, "cores");
     if (type(part) == PartType::database) {
       const std::string_view product = parts_[part].workload.product;
       const std::string& name = parts_[part].workload.name;

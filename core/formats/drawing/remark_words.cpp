@@ -30,6 +30,8 @@ constexpr Wording kWordings[] = {
     {Remark::Kind::custom_resource, Topic::missing, "What an operator makes of these is not known: {}."},
     {Remark::Kind::circle, Topic::missing, "These lines would close a circle, and are not drawn: {}."},
     {Remark::Kind::too_many_lines, Topic::missing, "Not all lines of {} fit into a scenario."},
+    {Remark::Kind::too_large, Topic::missing, "The drawing is smaller than the files: {}."},
+    {Remark::Kind::too_many_settings, Topic::missing, "Not all settings of {} were read, so lines may be missing."},
     {Remark::Kind::unset_variable, Topic::missing, "These variables have no value: {}.", true},
     {Remark::Kind::other_files, Topic::missing, "These files were not used: {}.", true},
     {Remark::Kind::defined_twice, Topic::missing, "Several files define {}. The first definition is used."},
@@ -54,7 +56,6 @@ constexpr Wording kWordings[] = {
      "Drawn as a Raft store, for lack of a closer model: {}."},  // tidy: allow family, because the box has that caption
     {Remark::Kind::cpu_share, Topic::assumed,
      "A CPU limit such as 0.5 is drawn as a whole core that works more slowly. This applies to {}."},
-    {Remark::Kind::fewer_replicas, Topic::assumed, "Fewer replicas are drawn than the files have of {}."},
     {Remark::Kind::measured, Topic::assumed, "The own time in your traces counts as CPU time at {}."},
 };
 
@@ -75,7 +76,9 @@ std::vector<RemarkLine> remark_lines(std::span<const Remark> remarks) {
     subjects.resize(subjects.size() - more);
     const std::string list =
         fmt::format("{}{}", fmt::join(subjects, ", "), more == 0 ? "" : fmt::format(" and {} more", more));
-    lines.push_back({wording.topic, fmt::format(fmt::runtime(wording.sentence), list), wording.is_minor});
+    const bool is_limit =
+        wording.kind >= Remark::Kind::too_many_lines && wording.kind <= Remark::Kind::too_many_settings;
+    lines.push_back({wording.topic, fmt::format(fmt::runtime(wording.sentence), list), wording.is_minor, is_limit});
   }
   return lines;
 }

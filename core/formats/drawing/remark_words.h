@@ -11,6 +11,7 @@ struct RemarkLine {
   enum class Topic : std::uint8_t { left_out, missing, assumed } topic = Topic::missing;
   std::string text;
   bool is_minor = false;  ///< The picture does without it.
+  bool is_limit = false;  ///< It says what a limit has cut off.
 };
 
 /// A sentence for each kind of remark, with its first few subjects.

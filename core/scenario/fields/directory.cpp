@@ -169,6 +169,12 @@ std::string Directory::add_group(const std::string& name, std::vector<NodeId> me
 Directory::Answer Directory::one(std::string_view name) const {
   const auto found = by_name_.find(name);
   if (found != by_name_.end()) return {{found->second}, {}};
+  if (const std::vector<std::string> range = expand_range(name); range.size() > 1 && by_name_.contains(range[0]))
+    return {
+        {},
+        fmt::format("found {}, which is {} nodes, expected only one, such as {}; to share the work among them, put a "
+                    "balancer in between",
+                    in_quotes(name), range.size(), in_quotes(range[0]))};
   return {{}, unknown(name, "a node", false)};
 }
 

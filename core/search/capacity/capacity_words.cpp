@@ -10,6 +10,7 @@
 #include "core/scenario/document/document.h"
 #include "core/scenario/measures/amount_text.h"
 #include "core/search/capacity/assumed_values.h"
+#include "core/text/assumptions_json.h"
 #include "core/text/json_text.h"
 #include "core/text/plain_text.h"
 #include "core/timeline/health.h"
@@ -324,7 +325,7 @@ std::string capacity_text(const Scenario& scenario, const Capacity& capacity) {
   return text + cost_lines(capacity);
 }
 
-std::string capacity_json(const Scenario& scenario, const Capacity& capacity) {
+std::string capacity_json(const Scenario& scenario, const Capacity& capacity, std::span<const Assumption> assumed) {
   using search::Status;
   const Status status = capacity.status();
   JsonText json;
@@ -365,7 +366,9 @@ std::string capacity_json(const Scenario& scenario, const Capacity& capacity) {
         .put("for_machines", part.for_machines)
         .put("for_usage", part.for_usage)
         .end();
-  return std::move(json.end().end().end()).take() + '\n';
+  json.end().end();
+  if (!assumed.empty()) json.put("assumptions", assumptions_json(assumed));
+  return std::move(json.end()).take() + '\n';
 }
 
 }  // namespace netsplit::capacity

@@ -16,6 +16,6 @@ std::string source_words(const PriceList& prices);
 
 /// The report of `netsplit capacity`, in lines.
 std::string capacity_text(const Scenario& scenario, const Capacity& capacity);
-std::string capacity_json(const Scenario& scenario, const Capacity& capacity);
+std::string capacity_json(const Scenario& scenario, const Capacity& capacity, std::span<const Assumption> assumed);
 
 }  // namespace netsplit::capacity

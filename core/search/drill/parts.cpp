@@ -127,10 +127,16 @@ void add_probing_clients(const Scenario& scenario, DrillSetup& setup) {
     const HostSpec& first = scenario.spec.hosts[entry.first];
     const std::string_view contract = find_role(first.role_name)->contract;
     const RoleEntry* client = contract.empty() ? nullptr : client_for(contract);
-    if (!client || first.absent || probed.size() == kMostClients || is_called(entry, entries, scenario.spec)) continue;
+    if (!client || first.absent || is_called(entry, entries, scenario.spec)) continue;
     // The servers of a store are one system, however many entries they have.
     const bool is_one_system = !client->has_call_policy;
     if (is_one_system && std::count(probed.begin(), probed.end(), first.role_name) > 0) continue;
+    if (probed.size() == kMostClients) {
+      setup.unknown.push_back(
+          fmt::format("no client asks {}, since the drill adds at most {}; give it a client of your own",
+                      group_of(first), kMostClients));
+      continue;
+    }
     std::vector<std::string> servers;
     for (std::size_t i = 0; i < scenario.spec.hosts.size(); ++i)
       if (const HostSpec& host = scenario.spec.hosts[i];

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/protocols/input_limit.h"
 #include "core/protocols/kafka/properties/config.h"
 #include "core/protocols/kafka/properties/translation.h"
 #include "core/protocols/kafka/types.h"
@@ -63,7 +64,9 @@ void set_topic_settings(Datum& entry, const SettingsFile& topic, Imported& into)
   const auto values = values_of(topic.properties, kOfBrokers);
   for (const PropertyValue& value : std::get<std::vector<PropertyValue>>(values)) {
     const bool too_many = value.option == "num.partitions" && value.number > kMostPartitionsOfTopic;
-    if (too_many) into.note(fmt::format("A topic has at most {} partitions here.", kMostPartitionsOfTopic));
+    if (too_many)
+      into.assume(kInputLimit, {fmt::format("The topic {} runs with {} of its {} partitions.", topic.topic,
+                                            kMostPartitionsOfTopic, value.number)});
     entry.set(name_in_topic(value.option), too_many ? Datum(kMostPartitionsOfTopic) : value.written);
   }
 }

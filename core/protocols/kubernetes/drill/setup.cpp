@@ -6,6 +6,7 @@
 #include <set>
 
 #include "core/contracts/spec_roles.h"
+#include "core/protocols/input_limit.h"
 #include "core/protocols/kubernetes/drill/drill.h"
 #include "core/protocols/kubernetes/drill/reviewed_model.h"
 #include "core/protocols/kubernetes/health/census.h"
@@ -295,6 +296,9 @@ void assume_programs(const WorldSpec& spec, DrillSetup& setup) {
   for (const CallGraph::Program& program : graph.programs)
     if (images.items.size() < kMostImages)
       describe_program(graph, program, !has_own_clients(spec) && !setup.recorded, images, into);
+    else
+      into.assume(kInputLimit,
+                  {fmt::format("Only the first {} programs get their guessed calls and start times.", kMostImages)});
   if (images != into.scenario.at(path) && !into.set(path, images))
     setup.unknown.emplace_back("the scenario has no room left for the guessed calls");
 }

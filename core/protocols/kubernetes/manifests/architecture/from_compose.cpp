@@ -12,7 +12,7 @@
 namespace netsplit::kubernetes::architecture {
 namespace {
 
-constexpr std::size_t kMostMountsRead = 20;
+constexpr std::size_t kMostMountsRead = 40;
 
 /// The image that the last stage of a Dockerfile begins with.
 std::string base_image(std::string_view dockerfile) {
@@ -69,40 +69,53 @@ bool may_be_configuration(std::string_view path) {
                                                     "conf cfg template tmpl yaml yml toml ini properties json env vcl");
 }
 
-void add_settings(const compose_spec::Service& service, const compose_spec::FileReader& read, Component& into) {
+/// The files in which a service's addresses are looked for.
+class SettingsFiles {
+ public:
+  SettingsFiles(const compose_spec::FileReader& read, Component& into) : read_(read), into_(into) {}
+  void add(const std::string& path) {
+    std::optional<std::string> text = ++count_ > kMostMountsRead ? std::nullopt : read_(path);
+    if (text && text->size() <= kLongestMountedFile)
+      into_.settings.push_back({"", *std::move(text)});
+    else
+      is_cut_ = is_cut_ || text || count_ > kMostMountsRead;
+  }
+  bool is_cut() const { return is_cut_; }
+
+ private:
+  const compose_spec::FileReader& read_;
+  Component& into_;
+  std::size_t count_ = 0;
+  bool is_cut_ = false;
+};
+
+void add_settings(const compose_spec::Service& service, SettingsFiles& files, Component& into) {
   for (const compose_spec::Variable& variable : service.environment)
     into.settings.push_back({variable.name, variable.value.value_or("")});
-  std::size_t files = 0;
   for (const compose_spec::Mount& mount : service.mounts) {
     into.mounted_at.push_back(mount.target);
-    if (mount.source.empty() || !(may_be_configuration(mount.source) || may_be_configuration(mount.target)) ||
-        ++files > kMostMountsRead)
-      continue;
-    if (auto text = read(mount.source); text && text->size() <= kLongestMountedFile)
-      into.settings.push_back({"", *std::move(text)});
+    if (!mount.source.empty() && (may_be_configuration(mount.source) || may_be_configuration(mount.target)))
+      files.add(mount.source);
   }
 }
 
 /// A proxy that is built has its routes in the files that it copies. They are looked for beside the Dockerfile.
-void add_built_image(const std::string& path, const compose_spec::FileReader& read, Component& into) {
+void add_built_image(const std::string& path, const compose_spec::FileReader& read, SettingsFiles& files,
+                     Component& into) {
   const std::string dockerfile = read(path).value_or("");
   into.images.push_back(base_image(dockerfile));
   if (product_of_image(into.images.back()).value_or(Product{}).part != PartType::proxy) return;
-  std::size_t files = 0;
-  for (std::string_view rest = dockerfile; !rest.empty() && files < kMostMountsRead;) {
+  for (std::string_view rest = dockerfile; !rest.empty();) {
     std::vector<std::string_view> words = words_in(take_line(rest), " \t\r");
     std::erase_if(words, [](std::string_view word) { return word.starts_with("--"); });
-    if (words.size() != 3 || !is_one_of(lower_case(words[0]), "copy add") || !words[2].starts_with("/etc/") ||
-        !may_be_configuration(words[1]))
-      continue;
-    ++files;
-    if (auto text = read(compose_spec::joined_path(compose_spec::folder_of(path), words[1]));
-        text && text->size() <= kLongestMountedFile)
-      into.settings.push_back({"", *std::move(text)});
+    if (words.size() == 3 && is_one_of(lower_case(words[0]), "copy add") && words[2].starts_with("/etc/") &&
+        may_be_configuration(words[1]))
+      files.add(compose_spec::joined_path(compose_spec::folder_of(path), words[1]));
   }
 }
 
-Component component_of(const compose_spec::Service& service, const compose_spec::FileReader& read) {
+Component component_of(const compose_spec::Service& service, const compose_spec::FileReader& read,
+                       std::vector<Remark>& remarks) {
   Component component{.name = service.name,
                       .images = {service.image},
                       .program = service.image.empty() ? service.dockerfile : service.image,
@@ -115,8 +128,10 @@ Component component_of(const compose_spec::Service& service, const compose_spec:
                       .is_routed = asks_for_route(service),
                       .never_restarts = service.never_restarts};
   component.hosts.push_back(service.name);
-  if (!service.dockerfile.empty()) add_built_image(service.dockerfile, read, component);
-  add_settings(service, read, component);
+  SettingsFiles files(read, component);
+  if (!service.dockerfile.empty()) add_built_image(service.dockerfile, read, files, component);
+  add_settings(service, files, component);
+  if (files.is_cut()) remarks.push_back({Remark::Kind::too_many_settings, service.name});
   for (const compose_spec::Dependency& other : service.depends_on) component.depends_on.push_back(other.service);
   using Exposure = Component::Exposure;
   if (service.uses_host_network) component.exposure = Exposure::local;
@@ -135,7 +150,7 @@ Component component_of(const compose_spec::Service& service, const compose_spec:
 std::vector<Component> components_of_compose(const ArchitectureFiles& files, std::vector<Remark>& remarks) {
   compose_spec::ProjectOptions options{.profiles = stated_value(files.overrides, "profiles")};
   for (const UserFile& file : files.env_files) {
-    compose_spec::Variables later = compose_spec::parse_env_file(file.text);
+    compose_spec::Variables later = compose_spec::read_env_file(file.text, file.name);
     if (options.variables) later.merge(*options.variables);
     options.variables = std::move(later);
   }
@@ -144,7 +159,8 @@ std::vector<Component> components_of_compose(const ArchitectureFiles& files, std
   const compose_spec::Project project = compose_spec::read_project(texts, files.read, options);
 
   std::vector<Component> components;
-  for (const compose_spec::Service& service : project.services) components.push_back(component_of(service, files.read));
+  for (const compose_spec::Service& service : project.services)
+    components.push_back(component_of(service, files.read, remarks));
   add_blank_route(project, components);
   for (const compose_spec::Service& service : project.services)
     for (const compose_spec::Dependency& other : service.depends_on)

@@ -124,7 +124,7 @@ class ManifestReader {
         (lines += files_.read(compose_spec::joined_path(compose_spec::folder_of(file), path.text)).value_or("")) +=
             '\n';
       Datum data = Datum::map();
-      for (const auto& [name, value] : compose_spec::parse_env_file(lines)) data.add(name, value);
+      for (const auto& [name, value] : compose_spec::read_env_file(lines, {})) data.add(name, value);
       add_document(
           Datum::map({{"kind", kind}, {"metadata", Datum::map({{"name", generator["name"]}})}, {"stringData", data}}),
           file);
