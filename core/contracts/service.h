@@ -7,6 +7,7 @@
 
 #include "core/base/describer.h"
 #include "core/base/ids.h"
+#include "core/base/rng.h"
 #include "core/base/shared.h"
 #include "core/base/time.h"
 #include "core/base/value.h"
@@ -47,6 +48,11 @@ struct RequestHead {
   bool operator==(const RequestHead&) const = default;
 };
 
+/// The Request::step_seed of one part of what `whole` stands for. Never 0.
+constexpr std::uint64_t seed_of_part(std::uint64_t whole, std::uint64_t part) {
+  return Rng{Rng{whole}.next() ^ part}.next() | 1;
+}
+
 struct Request {
   static constexpr std::string_view kName = "request";
   std::uint64_t id = 0;         ///< the caller's, of this attempt: the reply names it
@@ -64,6 +70,9 @@ struct Request {
   Value body;  ///< what a certain service wants to know besides
   Shared<RequestHead> head = {};
   Duration timeout = kLongest;  ///< As `patience`, but only the caller's own host reads it.
+  /// Decides which steps with a `chance` it needs, so that each retry and hedge needs the same, at any server. The first caller on
+  /// its way that may send it twice sets this. While it is 0, servers draw for themselves.
+  std::uint64_t step_seed = 0;
   void describe(Describer& d) const;
   Request tampered(std::uint64_t fresh) const;
   Value error_reply(ConnectionError error) const;

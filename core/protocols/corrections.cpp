@@ -8,6 +8,7 @@
 
 #include "core/base/label.h"
 #include "core/protocols/catalog.h"
+#include "core/protocols/parts/service/workflow_view.h"
 
 namespace netsplit {
 namespace {
@@ -75,6 +76,24 @@ bool has_service_objective(const WorldSpec& spec, std::span<const PlacedCommand>
   return std::any_of(spec.monitors.begin(), spec.monitors.end(), [](const Monitor& m) {
     return m.listens() && m.claims().size() == 1 && std::string_view(m.claims()[0]->meaning).empty();
   });
+}
+
+bool sets_a_chance(const AnyCommand& any) {
+  const auto* set = std::get_if<command::Set>(&any);
+  return set && set->config.find("chance") != std::string::npos;
+}
+
+bool has_step_by_chance(const WorldSpec& spec, std::span<const PlacedCommand> commands) {
+  const auto is_by_chance = [](const service::Step& step) { return step.chance.ppb > 0 && step.chance < Ratio::one(); };
+  for (std::size_t i = 0; i < spec.hosts.size(); ++i) {
+    const RoleEntry* entry = find_role(spec.hosts[i].role_name);
+    if (!entry || !entry->workflows) continue;
+    std::vector<service::WorkflowView> views;
+    entry->workflows(spec.roles[i], views);
+    for (const service::WorkflowView& view : views)
+      if (std::any_of(view.steps->begin(), view.steps->end(), is_by_chance)) return true;
+  }
+  return has_command<sets_a_chance>(spec, commands);
 }
 
 constexpr auto kChangesRecords = Correction::Changes::records;

@@ -125,6 +125,7 @@ void Reader::ask(std::uint32_t index, Stage stage, NodeId whom, std::uint32_t ke
   service::Request request;
   request.id = request.operation = id_of(index);
   request.key = key;
+  if (config.attempts > 1) request.step_seed = service::seed_of_part(visits[index].operation, key);
   request.patience = config.timeout;
   request.body = std::move(body);
   out.send(whom, std::move(request));

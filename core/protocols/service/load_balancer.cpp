@@ -187,6 +187,7 @@ void LoadBalancer::pass_on(NodeId from, const Request& request, Outbox& out) {
   Caller::Ask ask;
   ask.ticket = std::uint64_t{passed[index].serial} << 32 | index;
   ask.operation = request.operation;
+  ask.step_seed = request.step_seed;
   ask.key = request.key;
   ask.bytes = request.bytes;
   if (request.patience < kLongest) ask.deadline = out.elapsed() + request.patience;

@@ -226,6 +226,8 @@ void Outbound::forward(Context c, std::uint32_t key, Call& call) {
     return finish(c, key, call, answered_by_route(rule.fault.abort_status, Failure::injected));
   if (rule.timeout > Duration::zero()) call.times_out = c.now + rule.timeout;
   if (rule.allowance) proxy_of(c, call).retry_accounts[call.log.service].deposit(*rule.allowance, c.now);
+  if (service::Request& request = call.request; request.step_seed == 0 && rule.retry.retries > 0)
+    request.step_seed = service::seed_of_part(request.operation, request.id);
   mirror(c, call);
   attempt(c, key, call);
 }

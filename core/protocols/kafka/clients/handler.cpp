@@ -75,6 +75,7 @@ void Handler::begin(const Records& one, std::uint32_t topic, const Owner& owner)
                   .serial = ++jobs,
                   .key = one.key == kNoKey ? one.number : one.key,
                   .operation = subject_of(one),
+                  .step_seed = service::seed_of_part(subject_of(one), 0),
                   .came = owner.turn.now};
   flow.begin(of_steps(owner), 0, false, owner.turn.out);
 }

@@ -45,6 +45,10 @@ Shared<RequestHead> head_to_send(const Caller& caller, const BalancePolicy& poli
   return head;
 }
 
+bool may_send_twice(const CallPolicy& policy) {
+  return policy.attempts > 1 || policy.hedge_after > Duration::zero() || policy.tied;
+}
+
 /// Stores and drivers tell only by the status what has become of a connection.
 bool is_retried(Caller::Policies p, const Reply& reply) {
   using RetryOn = CallPolicy::RetryOn;
@@ -161,6 +165,8 @@ void Caller::begin(Policies p, Ask ask, DeadlineQueue& deadlines, Outbox& out) {
   s.hops = ask.hops;
   s.ticket = ask.ticket;
   s.operation = ask.operation;
+  s.step_seed = ask.step_seed;
+  if (s.step_seed == 0 && may_send_twice(p.call)) s.step_seed = seed_of_part(ask.operation, next_serial + calls);
   s.deadline = ask.deadline;
   s.body = std::move(ask.body);
   s.head = std::move(ask.head);
@@ -259,6 +265,7 @@ void Caller::ask(Policies p, std::uint32_t index, const Try& t, const Try& twin,
   Request request;
   request.id = attempt_id(link, index, t.serial);
   request.operation = s.operation;
+  request.step_seed = s.step_seed;
   request.key = s.key;
   request.bytes = s.bytes;
   request.patience = p.call.deadlines ? wait : kLongest;

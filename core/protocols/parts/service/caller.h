@@ -39,7 +39,8 @@ struct Caller {
     Value body;             ///< A kv::Op for a store, a queue::Publish for a queue.
     NodeId only = kNobody;  ///< If set, call only this server.
     Shared<RequestHead> head = {};
-    std::uint32_t part = 0;  ///< For a driver: which of the step's calls this is.
+    std::uint32_t part = 0;       ///< For a driver: which of the step's calls this is.
+    std::uint64_t step_seed = 0;  ///< Request::step_seed, if the owner itself may have to make this call again.
   };
   struct Done {
     std::uint64_t ticket = 0;
@@ -86,6 +87,7 @@ struct Caller {
     Try twin;  ///< For a tied request: where the second copy will go.
     std::uint64_t ticket = 0;
     std::uint64_t operation = 0;
+    std::uint64_t step_seed = 0;
     Time deadline{};
     Duration pause{};
     Value body;

@@ -206,6 +206,7 @@ void Service::on_request(NodeId from, const Request& request, Outbox& out) {
   job.from = from;
   job.id = request.id;
   job.operation = request.operation;
+  job.step_seed = request.step_seed;
   job.key = request.key;
   job.writes = request.writes;
   job.twin = request.twin;

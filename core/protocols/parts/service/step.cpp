@@ -57,7 +57,7 @@ void Step::options(Options& o) {
   o.integer("times", times, 1, 1000, "How many such calls it makes at once; to a store, about so many different keys.");
   o.flag("together", together, "Whether it begins together with the step before, and not after it.");
   o.flag("optional", optional, "Whether the request goes on without this step if it fails.");
-  o.ratio("chance", chance, "The share of requests that need this step.");
+  o.ratio("chance", chance, "The share of requests that need this step. A retry needs it if the first attempt did.");
   o.ratio("errors", errors, "The share of requests that fail once this step is done.");
   o.integer("bytes", bytes, 0, 100'000'000, "The size of the call or message on the wire, in bytes.");
   o.integer("value_bytes", value_bytes, 0, 10'000, "The size in bytes to which values that it writes are padded.");

@@ -105,6 +105,21 @@ bool is_for_other_shard(const Step& step, std::uint32_t key) {
   return step.bound.shards > 1 && Rng{key}.next() % step.bound.shards != step.bound.shard;
 }
 
+/// The same whenever this request comes to this step again; 0 if it never does. A transaction repeats its steps by itself.
+std::uint64_t seed_of_step(const std::vector<Step>& steps, const Workflow::Job& job, std::size_t number) {
+  if (job.step_seed != 0) return seed_of_part(job.step_seed, number);
+  if (job.transaction == kNoStep || steps[job.transaction].bound.transaction_attempts == 1) return 0;
+  return seed_of_part(seed_of_part(job.operation, job.serial), number);
+}
+
+bool is_needed(const std::vector<Step>& steps, const Workflow::Job& job, std::size_t number, Outbox& out) {
+  const Step& step = steps[number];
+  if (is_for_other_shard(step, job.key)) return false;
+  if (step.chance == Ratio::one()) return true;
+  const std::uint64_t seed = seed_of_step(steps, job, number);
+  return seed != 0 ? Rng{seed}.chance(step.chance) : out.chance(step.chance);
+}
+
 }  // namespace
 
 void Workflow::start(const Owner& owner, Outbox& out) {
@@ -241,7 +256,7 @@ bool Workflow::do_step(const Owner& owner, std::uint32_t index, std::size_t numb
   const Step& step = owner.steps[number];
   Job& job = jobs[index];
   const bool retries_transaction = job.transaction == number;
-  if (!retries_transaction && (is_for_other_shard(step, job.key) || !out.chance(step.chance))) {
+  if (!retries_transaction && !is_needed(owner.steps, job, number, out)) {
     job.step = static_cast<std::uint16_t>(job.step + step.bound.covers);
     return true;
   }
@@ -291,7 +306,9 @@ void Workflow::ask(const Owner& owner, std::uint32_t index, std::size_t number, 
   const bool all = step.fan_out == Step::FanOut::all && !servers.empty();
   const std::size_t calls = all ? servers.size() : static_cast<std::size_t>(step.times);
   job.pending += static_cast<std::uint32_t>(calls);
+  const std::uint64_t seed = seed_of_step(owner.steps, job, number);
   for (std::size_t i = 0; i < calls; ++i) {
+    if (seed != 0) ask.step_seed = seed_of_part(seed, i);
     ask.part = static_cast<std::uint32_t>(i);
     if (all) ask.only = servers[i].node;
     if (step.contract() == Contract::queue)

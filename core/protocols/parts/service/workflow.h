@@ -27,6 +27,7 @@ struct Workflow {
     std::uint32_t key = 0;
     std::uint64_t id = 0;
     std::uint64_t operation = 0;
+    std::uint64_t step_seed = 0;  ///< As in Request.
     Time came{};
     Time deadline = kForever;
     NodeId twin = kNobody;  ///< For a tied request: the server with the other copy.
