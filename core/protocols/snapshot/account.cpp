@@ -27,7 +27,9 @@ auto find_of(Things& things, NodeId by) {
 }  // namespace
 
 void AccountConfig::options(Options& o) {
-  o.nodes("members", members, "All accounts that send money to one another.");
+  o.nodes("members", members,
+          "The accounts to which it has a channel for money and markers. Channels must lead from each account to all "
+          "others, as in a ring.");
   o.integer("money", money, 0, 1'000'000'000, "How much money is in the account at the start.");
   o.duration("pace", pace, {}, 1h,
              "About how long it waits before it pays one of the others again; 0 means that it pays only when told.");
@@ -42,7 +44,11 @@ void AccountConfig::options(Options& o) {
 
 void Account::start(Outbox& out) {
   for (const NodeId peer : config.members)
-    if (peer != out.self()) channels.push_back({.peer = peer});
+    if (peer != out.self()) channels.push_back({.peer = peer, .outgoing = true});
+  for (const NodeId peer : config.senders) {
+    Channel* both_ways = find_channel(channels, peer);
+    (both_ways ? *both_ways : channels.emplace_back(Channel{.peer = peer})).incoming = true;
+  }
   closed = disk.opened;
   if (closed) return;
   money = config.money;
@@ -74,8 +80,9 @@ void Account::rest(Outbox& out) const {
 }
 
 void Account::pay_somebody(Outbox& out) {
-  if (money > 0 && !channels.empty()) {
-    const NodeId to = channels[out.pick(channels.size())].peer;
+  const auto outgoing = std::count_if(channels.begin(), channels.end(), [](const Channel& c) { return c.outgoing; });
+  if (money > 0 && outgoing > 0) {
+    const NodeId to = channels[out.pick(static_cast<std::uint64_t>(outgoing))].peer;
     const std::int64_t most = std::min(config.most, money);
     pay(to, 1 + static_cast<std::int64_t>(out.pick(static_cast<std::uint64_t>(most))), out);
   }
@@ -84,7 +91,7 @@ void Account::pay_somebody(Outbox& out) {
 
 void Account::pay(NodeId to, std::int64_t amount, Outbox& out) {
   Channel* channel = find_channel(channels, to);
-  if (!channel || amount > money) return out.note(kNotPaid, static_cast<std::uint64_t>(amount));
+  if (!channel || !channel->outgoing || amount > money) return out.note(kNotPaid, static_cast<std::uint64_t>(amount));
   money -= amount;
   ++channel->sent;
   out.send(to, Transfer{amount});
@@ -112,7 +119,7 @@ void Account::begin_snapshot(Outbox& out) {
     return;
   }
   const Appointment appointment{of, out.now() + config.notice};
-  for (const Channel& c : channels) out.send(c.peer, appointment);
+  for (const NodeId other : config.others) out.send(other, appointment);
   note_down(appointment, out);
 }
 
@@ -120,7 +127,7 @@ void Account::begin_snapshot(Outbox& out) {
 Piece& Account::record_state(SnapshotId of, Outbox& out) {
   if (const auto earlier = find_of(recorded, of.by); earlier != recorded.end()) recorded.erase(earlier);
   Piece& piece = recorded.emplace_back(Piece{out.self(), of, money, channels});
-  for (Channel& c : piece.channels) c.open = true;
+  for (Channel& c : piece.channels) c.open = c.incoming;
   out.note(kRecorded, static_cast<std::uint64_t>(money));
   if (config.mutation == Config::Mutation::late_markers)
     out.arm({kMarkersDue, static_cast<std::uint32_t>(index_of(of.by))}, kLateness);
@@ -130,7 +137,8 @@ Piece& Account::record_state(SnapshotId of, Outbox& out) {
 }
 
 void Account::send_markers(SnapshotId of, Outbox& out) const {
-  for (const Channel& c : channels) out.send(c.peer, Marker{of});
+  for (const Channel& c : channels)
+    if (c.outgoing) out.send(c.peer, Marker{of});
 }
 
 /// Marker-Receiving Rule: with the first marker it records its state, and nothing was on its way on that channel. With each other
@@ -167,7 +175,7 @@ void Account::keep_appointment(NodeId by, Outbox& out) {
 void Account::gather(const Piece& piece, Outbox& out) {
   if (piece.of != SnapshotId{out.self(), begun} || finished == begun) return;
   gathered.push_back(piece);
-  if (gathered.size() <= channels.size()) return;
+  if (gathered.size() <= config.others.size()) return;
   finished = begun;
   result = std::move(gathered);
   gathered.clear();

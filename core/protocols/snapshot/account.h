@@ -1,4 +1,5 @@
 #pragma once
+#include <algorithm>
 #include <cstdint>
 #include <vector>
 
@@ -17,6 +18,9 @@ struct AccountConfig {
   Method method = Method::markers;
   Duration notice = ms(200);
   Mutation mutation = Mutation::none;
+  // No options: connect_accounts finds these.
+  std::vector<NodeId> senders;  ///< Those that have it among their members.
+  std::vector<NodeId> others;   ///< All that its snapshots cover besides itself.
   void options(Options& o);
   bool operator==(const AccountConfig&) const = default;
 };
@@ -37,7 +41,7 @@ struct Account {
   Disk disk;
   bool closed = false;  ///< it has crashed
   std::int64_t money = 0;
-  std::vector<Channel> channels;          ///< to all others
+  std::vector<Channel> channels;          ///< to its members, and then from its other senders
   std::vector<Piece> recorded;            ///< for the latest snapshot of each who began one
   std::vector<Appointment> appointments;  ///< likewise, still to come
 
@@ -66,6 +70,10 @@ struct Account {
   void keep_appointment(NodeId by, Outbox& out);
   void gather(const Piece& piece, Outbox& out);
 };
+
+inline bool is_among(const std::vector<NodeId>& nodes, NodeId id) {
+  return std::find(nodes.begin(), nodes.end(), id) != nodes.end();
+}
 
 /// All the money that a snapshot has found: at accounts and between them.
 inline std::int64_t money_in(const std::vector<Piece>& pieces) {

@@ -36,7 +36,7 @@ void judge_cut(const std::vector<Piece>& pieces, std::vector<Finding>& findings)
 
 std::vector<Monitor> CutMonitor::monitors(std::span<const NodeId> group) {
   CutMonitor cuts;
-  for (const NodeId id : group) cuts.accounts.push_back({.id = id});
+  for (const NodeId id : group) cuts.accounts.push_back({.id = id, .is_judged = true});
   return {Monitor::of(std::move(cuts))};
 }
 
@@ -47,15 +47,17 @@ std::span<const Label* const> CutMonitor::claims() {
 
 void CutMonitor::observe(NodeId changed, const Role& role, Time, std::vector<Finding>& findings) {
   const auto* account = role.as<Account>();
-  const auto seen = find_in_group(accounts, changed, &Seen::id);
-  if (!account || seen == accounts.end()) return;
+  if (!account) return;
+  auto seen = find_in_group(accounts, changed, &Seen::id);
+  if (seen == accounts.end()) seen = accounts.insert(seen, {.id = changed});
   seen->paid_in = account->config.money;
-  if (account->finished == seen->judged) return;
+  if (!seen->is_judged || account->finished == seen->judged) return;
   seen->judged = account->finished;
   if (account->result.empty()) return;  // it has crashed
   judge_cut(account->result, findings);
   std::int64_t there = 0;
-  for (const Seen& s : accounts) there += s.paid_in;
+  for (const Seen& s : accounts)
+    if (s.id == changed || is_among(account->config.others, s.id)) there += s.paid_in;
   if (const std::int64_t found = money_in(account->result); found != there)
     findings.push_back({&kAllMoneyFound, "snapshot " + std::to_string(account->finished) + " of " + name(changed) +
                                              " finds " + std::to_string(found) + ", but there are " +

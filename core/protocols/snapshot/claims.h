@@ -23,6 +23,7 @@ inline constexpr Label kAllMoneyFound{
 struct CutMonitor {
   struct Seen {
     NodeId id = kNobody;
+    bool is_judged = false;  ///< Else it has other members, and so another monitor.
     std::int64_t paid_in = 0;
     std::uint32_t judged = 0;  ///< the last of its own snapshots
   };

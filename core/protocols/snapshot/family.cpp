@@ -2,6 +2,7 @@
 #include <array>
 
 #include "core/protocols/family.h"
+#include "core/protocols/snapshot/channels.h"
 #include "core/protocols/snapshot/claims.h"
 #include "core/protocols/snapshot/mutations.h"
 
@@ -46,7 +47,8 @@ const Family& family() {
                                       "clocks, which lose and invent some",
                                   .roles = kRoles,
                                   .notes = kNotes,
-                                  .terms = kTerms};
+                                  .terms = kTerms,
+                                  .complete_roles = &connect_accounts};
   return kFamily;
 }
 

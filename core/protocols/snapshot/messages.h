@@ -13,7 +13,7 @@
 // paper's example 2.1 with more than one token: accounts that send money to one another, and nobody makes any. Beside the markers
 // stands what people do first: everybody writes down what they have when their own clock shows a certain time.
 // Simplified: as in the paper nothing is lost or overtaken on a channel, and nobody fails. An account that crashes is closed for
-// good, and no snapshot is finished without it. All accounts have channels to one another, and whoever begins a snapshot gathers it.
+// good, and no snapshot is finished without it. Whoever begins a snapshot gathers it, and gets each piece directly.
 namespace netsplit::snapshot {
 
 /// Several may be under way, each with an account that began it.
@@ -55,6 +55,8 @@ struct Appointment {
 /// The channels between an account and another one.
 struct Channel {
   NodeId peer = kNobody;
+  bool outgoing = false;
+  bool incoming = false;
   std::uint32_t sent = 0;       ///< transfers to it, up to the recording
   std::uint32_t received = 0;   ///< from it, likewise
   std::int64_t on_its_way = 0;  ///< recorded: what came from it after that, and before its marker
