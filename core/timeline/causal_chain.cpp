@@ -56,4 +56,20 @@ CausalChain shortest_chain(const Recorder& recorder, std::size_t nodes, RecordId
   return chain;
 }
 
+std::optional<CausalChain::Step> message_between(const Recorder& recorder, RecordId from, RecordId to) {
+  assert(recorder.find(from) && recorder.find(to));
+  const Record& tail = *recorder.find(from);
+  const Record& head = *recorder.find(to);
+  std::optional<CausalChain::Step> found;
+  recorder.for_each(
+      recorder.first_at(head.time), recorder.first_at(head.time + Time{1}), [&](RecordId id, const Record& r) {
+        const bool arrives = r.kind == RecordKind::delivered && r.node == place_of(head) && r.cause != kNoRecord;
+        const Record* sent = arrives ? recorder.find(r.cause) : nullptr;
+        if (sent && sent->kind == RecordKind::sent && sent->node == place_of(tail) && sent->time == tail.time)
+          found = {r.cause, id};
+        return !found;
+      });
+  return found;
+}
+
 }  // namespace netsplit

@@ -75,6 +75,12 @@ Comparison compare_events(const Recorder& recorder, const World& world, RecordId
   assert(recorder.find(first) && recorder.find(second));
   Comparison out;
   out.order = Causality(recorder, world.nodes(), first).order(recorder, second);
+  if (out.order == Order::concurrent) {
+    if (const auto ends = message_between(recorder, first, second))
+      return compare_events(recorder, world, ends->sent, ends->delivered);
+    if (const auto ends = message_between(recorder, second, first))
+      return compare_events(recorder, world, ends->delivered, ends->sent);
+  }
   const Record& a = *recorder.find(first);
   const Record& b = *recorder.find(second);
   const std::string apart = short_duration(std::max(a.time, b.time) - std::min(a.time, b.time));

@@ -1,12 +1,32 @@
 #include "web/views/spacetime/diagram.h"
 
 #include <cmath>
+#include <limits>
 
 namespace netsplit {
 namespace {
 
 constexpr float kStub = 18;            ///< pixel length of a line whose end is unknown
 constexpr float kLostFraction = 0.5f;  ///< fraction drawn of a message that was lost immediately
+
+/// The nearest end of a message, if it is at most so far away. Of ends at one point, that whose line is nearest.
+DiagramPick pick_end(const Diagram& d, const Marks& marks, Point pointer, float reach) {
+  DiagramPick found;
+  std::pair least{reach, std::numeric_limits<float>::max()};
+  for (std::size_t i = 0; i < marks.messages.size(); ++i) {
+    const MessageMark& m = marks.messages[i];
+    const MessageLine line = line_of(d, m);
+    const auto consider = [&](Point end, RecordId record, NodeId node) {
+      const std::pair away{distance(end, pointer), distance_to_segment(pointer, line.a, line.b)};
+      if (away >= least) return;
+      least = away;
+      found = {DiagramPick::Kind::message, i, record, node};
+    };
+    consider(line.a, m.sent, m.from);
+    if (m.how == MessageMark::End::delivered) consider(line.b, m.ended, m.to);
+  }
+  return found;
+}
 
 }  // namespace
 
@@ -70,6 +90,12 @@ DiagramPick pick_in(const Diagram& d, const Marks& marks, Point pointer, float s
     least = away;
     found = {DiagramPick::Kind::event, i, e.id, e.node};
   }
+  // The end of an arrow is its send or its receipt, and not a timer of the same moment, which may come on either side of it.
+  const bool on_timer = found.kind == DiagramPick::Kind::event && marks.events[found.index].kind == RecordKind::fired;
+  const bool yields = found.kind == DiagramPick::Kind::nothing || on_timer;
+  if (const DiagramPick end = pick_end(d, marks, pointer, yields ? least : std::nextafter(least, -1.0f));
+      end.kind != DiagramPick::Kind::nothing)
+    return end;
   if (found.kind != DiagramPick::Kind::nothing) return found;
   least = slack + 1;
   for (std::size_t i = 0; i < marks.messages.size(); ++i) {

@@ -3,6 +3,7 @@
 #include <catch2/catch_test_macros.hpp>
 
 #include "tests/web/views/scene/running_system.h"
+#include "tests/web/views/spacetime/story.h"
 
 namespace netsplit::cone_test {
 namespace {
@@ -94,6 +95,20 @@ TEST_CASE("events that no chain connects are concurrent") {
   const Comparison comparison = compare_events(recorder, world, of, other);
   CHECK(comparison.verdict == "A and B are concurrent");
   CHECK(comparison.reason.find("No chain of messages") == 0);
+}
+
+TEST_CASE("the two ends of one message are never concurrent") {
+  const RunningSystem system;
+  const World& world = system.timeline->world();
+  Story story;
+  const RecordId sent = story.add(RecordKind::sent, 0, kNoRecord, 1);
+  const RecordId at_tail = story.add(RecordKind::note, 0);
+  const RecordId later = story.after(ms(1), RecordKind::note, 0);
+  const RecordId at_head = story.after(ms(100), RecordKind::note, 1);
+  story.add(RecordKind::delivered, 1, sent, 0);
+  CHECK(compare_events(story.recorder, world, at_tail, at_head).verdict == "A is before B");
+  CHECK(compare_events(story.recorder, world, at_head, at_tail).verdict == "A is after B");
+  CHECK(compare_events(story.recorder, world, later, at_head).verdict == "A and B are concurrent");
 }
 
 }  // namespace netsplit::cone_test

@@ -117,13 +117,28 @@ TEST_CASE("the pointer finds an event before a message, and nothing beside both"
   CHECK(distance_to_segment(lerp(line.a, line.b, 0.43f), line_of(diagram, marks.messages[on_line.index]).a,
                             line_of(diagram, marks.messages[on_line.index]).b) < 0.5f);
   CHECK(pick_in(diagram, marks, {500, 1000}, 3).kind == DiagramPick::Kind::nothing);
-  const auto event = std::find_if(marks.events.begin(), marks.events.end(),
-                                  [&](const EventMark& e) { return e.at > camera.from() && e.at < camera.to(); });
+  const auto event = std::find_if(marks.events.begin(), marks.events.end(), [&](const EventMark& e) {
+    return e.at > camera.from() && e.at < camera.to() && e.kind != RecordKind::fired;
+  });
   REQUIRE(event != marks.events.end());
   const DiagramPick on_event = pick_in(diagram, marks, diagram.point(event->node, event->at), 3);
   CHECK(on_event.kind == DiagramPick::Kind::event);
   CHECK(distance(diagram.point(event->node, event->at),
                  diagram.point(marks.events[on_event.index].node, marks.events[on_event.index].at)) < 0.5f);
+}
+
+TEST_CASE("the ends of an arrow are its send and its receipt, whatever timer fires there") {
+  TimeCamera camera;
+  camera.set_left(60);
+  camera.set_width(900);
+  camera.show(Time{}, ms(1000));
+  const Diagram diagram = lay_out_diagram({{0, 0}, {960, 400}}, 60, 20, camera, 2, 0);
+  const NodeId p = node_id(0);
+  const NodeId q = node_id(1);
+  const Marks marks{{{3, p, RecordKind::fired, ms(400)}, {4, q, RecordKind::fired, ms(500)}},
+                    {{2, 5, p, q, ms(400), ms(500), nullptr, MessageMark::End::delivered}}};
+  CHECK(pick_in(diagram, marks, diagram.point(p, ms(400)), 3).record == 2);
+  CHECK(pick_in(diagram, marks, diagram.point(q, ms(500)), 3).record == 5);
 }
 
 TEST_CASE("what lines cover of the plot grows with their number, and what is out of sight does not count") {
