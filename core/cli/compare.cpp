@@ -117,10 +117,12 @@ int compare(const CompareRequest& request) {
   auto right = open_side(other, std::move(load), same_input ? InputNotes::quiet : InputNotes::printed);
   if (const auto* error = std::get_if<InputError>(&right)) return bad_input(other, *error);
 
-  const Side& a = std::get<Side>(left);
-  const Side& b = std::get<Side>(right);
+  Side& a = std::get<Side>(left);
+  Side& b = std::get<Side>(right);
   warn_of_other_rules(a.source);
   if (!same_input) warn_of_other_rules(b.source);
+  if (const auto error = extend_objectives(a.source, request.until)) return bad_input(request.what, *error);
+  if (const auto error = extend_objectives(b.source, request.until)) return bad_input(other, *error);
   search::RunComparison comparison(a.source.scenario, a.commands(), request.until.value_or(a.source.scenario.until),
                                    b.source.scenario, b.commands(), request.until.value_or(b.source.scenario.until));
   {

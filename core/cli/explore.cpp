@@ -1,4 +1,5 @@
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <charconv>
@@ -17,6 +18,7 @@
 #include "core/search/explore/counterexample.h"
 #include "core/search/explore/explorer.h"
 #include "core/search/explore/liveness.h"
+#include "core/search/explore/unjudged.h"
 #include "core/text/plain_text.h"
 
 namespace netsplit::cli {
@@ -258,6 +260,10 @@ void print_claims(const Explorer& explorer, const World& world, const Scenario& 
         say("  {}  {}\n", all && !scenario.is_in_doubt(claim->name) ? "holds          " : "not seen broken",
             claim->name);
   }
+  constexpr std::string_view kNeeds[] = {"it is about a moment, and a search has no time; `run` and `sweep` judge it",
+                                         "it needs --eventually", "it needs a whole run; `run` and `sweep` judge it"};
+  for (const UnjudgedClaim& unjudged : unjudged_by_search(scenario))
+    say("  not judged       {}: {}\n", unjudged.claim, kNeeds[static_cast<std::size_t>(unjudged.needs)]);
 }
 
 void print_search_verdict(const Explorer& explorer, const World& world, const Assessment& assessment) {
@@ -267,6 +273,9 @@ void print_search_verdict(const Explorer& explorer, const World& world, const As
     say("The claims hold in every state within these bounds.\n");
   else
     say("No claim was seen broken, but this is not an all-clear.\n");
+  std::vector<std::string> unjudged = assessment.claims_with(RunFinding::Rule::claim_unknown);
+  for (std::string& claim : assessment.claims_with(RunFinding::Rule::claim_open)) unjudged.push_back(std::move(claim));
+  if (!unjudged.empty()) say("Not judged: {}.\n", fmt::join(unjudged, ", "));
 }
 
 std::string_view word_of(Liveness::Answer answer) {
@@ -411,9 +420,13 @@ Assessment assess_search(const Explorer& explorer, const Scenario& scenario) {
   if (const Explorer::Broken* broken = explorer.broken())
     return assess(RunFacts{.broken = {std::string(broken->finding.claim->name)}});
   const Explorer::End end = explorer.end();
-  return assess(RunFacts{
+  RunFacts facts{
       .stopped = end == Explorer::End::open || end == Explorer::End::out_of_states || end == Explorer::End::sampled,
-      .has_unsupported_input = !scenario.doubts.empty()});
+      .has_unsupported_input = !scenario.doubts.empty()};
+  // An objective may be the very question that its author asks.
+  for (const UnjudgedClaim& unjudged : unjudged_by_search(scenario))
+    (unjudged.needs == UnjudgedClaim::Needs::moment ? facts.unknown : facts.open).push_back(unjudged.claim);
+  return assess(facts);
 }
 
 JsonText outcome_json(const Start& start, const Explorer& explorer, const std::optional<Way>& way) {

@@ -77,6 +77,8 @@ int why(const WhyRequest& request) {
   auto opened = open_variable_source(request.what, request.load);
   if (const auto* error = std::get_if<InputError>(&opened)) return bad_input(request.what, *error);
   warn_of_other_rules(std::get<Source>(opened));
+  if (const auto error = extend_objectives(std::get<Source>(opened), request.until))
+    return bad_input(request.what, *error);
   const auto& [scenario, link] = std::get<Source>(opened);
   const Time until = request.until.value_or(std::max(scenario.until, link ? link->reached : Time{}));
   search::Inquiry inquiry(scenario, link ? link->commands : std::vector<PlacedCommand>{}, until);

@@ -7,6 +7,7 @@
 
 #include "core/protocols/importer.h"
 #include "core/scenario/document/document.h"
+#include "core/scenario/loading/nemesis.h"
 #include "core/scenario/yaml_scenario.h"
 #include "core/traces/collector_config.h"
 
@@ -77,6 +78,23 @@ InputError unknown_kind(std::string_view text) {
 }
 
 }  // namespace
+
+std::optional<InputError> extend_objectives(Source& source, std::optional<Time> until) {
+  const Scenario& scenario = source.scenario;
+  const std::vector<Objective>& objectives = scenario.expected.objectives;
+  const auto ends_with_run = [](const Objective& objective) { return !objective.measure.to; };
+  if (!until || *until <= scenario.until || std::none_of(objectives.begin(), objectives.end(), ends_with_run))
+    return std::nullopt;
+  // Commands are placed by the number of events before them, and the judging of an objective is one.
+  if (source.link && !source.link->commands.empty() && source.link->commands.back().at >= scenario.until)
+    return std::nullopt;
+  Patch patch{Edit::set("/until", *until)};
+  if (scenario.nemesis) patch.push_back(Edit::set("/nemesis/until", scenario.nemesis->until));
+  Expected<Scenario> longer = load_patched(scenario, patch);
+  if (const auto* error = std::get_if<InputError>(&longer)) return *error;
+  source.scenario = std::get<Scenario>(std::move(longer));
+  return std::nullopt;
+}
 
 bool is_scenario_text(std::string_view text) {
   const auto has = [&](std::string_view part) { return text.find(part) != std::string_view::npos; };

@@ -20,6 +20,9 @@ struct Source {
   std::optional<Link> link;
 };
 
+/// For a run that is to go on until then. If that is after the scenario's end, objectives without an end of their own are judged there.
+std::optional<InputError> extend_objectives(Source& source, std::optional<Time> until);
+
 /// Whether this is a link, or an address with one.
 bool is_link(std::string_view what);
 /// A link, or the name of a built-in scenario. What `options` ask for comes before what the link says.

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/protocols/own_program.h"
+#include "core/search/explore/unjudged.h"
 #include "core/text/json_text.h"
 #include "icons.h"
 #include "web/base/format.h"
@@ -45,6 +46,13 @@ std::string sentence(std::string words) {
   if (!words.empty() && words[0] >= 'a' && words[0] <= 'z' && (words.size() < 2 || words[1] < '0' || words[1] > '9'))
     words[0] = static_cast<char>(words[0] - 'a' + 'A');
   return words;
+}
+
+std::string unjudged_names(const Scenario& scenario) {
+  std::string names;
+  for (const search::UnjudgedClaim& unjudged : search::unjudged_by_search(scenario))
+    names += (names.empty() ? "" : ", ") + unjudged.claim;
+  return names;
 }
 
 }  // namespace
@@ -197,6 +205,9 @@ void ExploreView::draw_outlook(const PanelContext& context) {
       default: rest += tr("There are more, but none of these breaks a claim."); break;
     }
     paragraph(context.ui, context.fonts().regular14, context.colours().muted, states + rest);
+    if (const std::string unjudged = unjudged_names(context.scenario); !unjudged.empty())
+      paragraph(context.ui, context.fonts().regular14, context.ui.theme.tone(Tone::waiting),
+                trf("This search does not judge: {}.", unjudged));
     if (context.scenario.program)
       paragraph(context.ui, context.fonts().regular14, context.colours().muted, tr(kHeldFixed));
   }
