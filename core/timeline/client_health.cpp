@@ -29,8 +29,6 @@ constexpr std::uint64_t kSlowTailPercent = 5;
 /// A group with no more requests than this is a job, if another has had at least so many answered.
 constexpr std::uint64_t kMostRequestsOfJob = 2;
 constexpr std::uint64_t kLeastServedBesideJob = 20;
-constexpr int kTimesUsualForVerySlow = 4;
-constexpr Duration kLeastVerySlow = ms(3000);
 /// A lasting slowdown against the calm is told from the first two on, and is an alarm from the second two on.
 constexpr int kTimesCalmForSlowdown = 3;
 constexpr Duration kLeastSlowdown = ms(20);
@@ -389,8 +387,7 @@ class GroupJudge {
     const auto low = means.begin() + std::ssize(means) / 50;
     std::nth_element(means.begin(), low, means.end());
     const Duration usual = *low;
-    const Duration slow = std::min(std::max(kTimesUsualForSlow * usual, kLeastSlow),
-                                   std::max(kTimesUsualForVerySlow * usual, kLeastVerySlow));
+    const Duration slow = slow_from(usual);
     RequestBucket run;
     const auto finish = [&](bool is_last) {
       if (run.succeeded >= kLeastInPeriod) add_slowness(run, usual, is_last);

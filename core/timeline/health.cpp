@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/contracts/slow_requests.h"
 #include "core/scenario/measures/amount_text.h"
 
 namespace netsplit {
@@ -31,6 +32,15 @@ std::string without_alarm_text(const RunHealth& health) {
 
 }  // namespace
 
+std::string latency_text(const RunHealth& health) {
+  const ClientHealth* slowest = nullptr;
+  for (const ClientHealth& group : health.clients)
+    if (!group.is_job && group.median >= (slowest ? slowest->median : kLeastSlow)) slowest = &group;
+  if (!slowest) return {};
+  return fmt::format(", with a median latency of {}{}", health_time_text(slowest->median),
+                     health.clients.size() > 1 ? " for " + slowest->name : "");
+}
+
 std::string service_text(const RunHealth& health) {
   std::uint64_t succeeded = 0;
   std::uint64_t ended = 0;
@@ -45,8 +55,9 @@ std::string service_text(const RunHealth& health) {
   const auto count = [](std::uint64_t n) { return static_cast<std::int64_t>(n); };
   if (ended > 0)
     parts.push_back(fmt::format(
-        "{} of {} request{} succeeded{}", grouped(count(succeeded)), grouped(count(ended)), ended == 1 ? "" : "s",
-        succeeded == ended ? "" : fmt::format(" ({} failed)", percent_of(count(ended - succeeded), count(ended)))));
+        "{} of {} request{} succeeded{}{}", grouped(count(succeeded)), grouped(count(ended)), ended == 1 ? "" : "s",
+        succeeded == ended ? "" : fmt::format(" ({} failed)", percent_of(count(ended - succeeded), count(ended))),
+        latency_text(health)));
   else
     parts.push_back(
         fmt::format("no client sent a request, so only {} were checked", fmt::join(health.checked, " and ")));

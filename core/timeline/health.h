@@ -86,6 +86,8 @@ std::string health_time_text(Duration d);
 std::string times_text(const HealthPeriod& period);
 /// The symptom and the times, as a clause.
 std::string period_text(const HealthPeriod& period);
+/// ", with a median latency of 9 s", of the slowest group of users. Empty if nobody would notice it.
+std::string latency_text(const RunHealth& health);
 /// "1,640 of 1,800 requests succeeded (9 % failed)", of all users; or what was checked in their place.
 std::string service_text(const RunHealth& health);
 /// "healthy", or "slower than before" for a mild slowdown; else the status.

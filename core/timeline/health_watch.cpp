@@ -13,6 +13,7 @@
 #include "core/scenario/run.h"
 #include "core/text/plain_text.h"
 #include "core/timeline/client_health.h"
+#include "core/timeline/slow_throughout.h"
 
 namespace netsplit {
 namespace {
@@ -112,7 +113,12 @@ RunHealth HealthWatch::health(const World& world, const Context& context) const 
   for (std::size_t i = 0; i < world.nodes() && !health.resources.empty(); ++i)
     health.node_names.push_back(world.host(node_id(i)).name);
   ExpectedGaps expected;
+  std::vector<HealthPeriod> slower_than_needed;
   for (HealthPeriod& period : probes_.periods(health.at, context.ended && !context.stopped)) {
+    if (period.kind == kSlowerThanNeededKind) {
+      slower_than_needed.push_back(std::move(period));
+      continue;
+    }
     if (!period.alarm && period.severity == Severity::down) {
       expected.all.push_back({period.from, period.to});
       if (period.starting) expected.starts.push_back(expected.all.back());
@@ -125,6 +131,7 @@ RunHealth HealthWatch::health(const World& world, const Context& context) const 
   for (std::vector<checkers::Gap>* gaps : {&expected.all, &expected.starts})
     sort_stably(*gaps, [](checkers::Gap a, checkers::Gap b) { return a.from < b.from; });
   add_client_health(requests_, world.hosts(), limits_, expected, context.ended && !context.stopped, health);
+  if (!health.is_bad()) add_slow_throughout(requests_, slower_than_needed, limits_, health);
   if (!health.is_bad()) add_blocked_requests(context, health);
   if (health.is_bad()) return health;
   health.unknown_because = why_unknown(health, context);

@@ -7,14 +7,11 @@
 
 #include "core/base/append_log.h"
 #include "core/base/sketch.h"
+#include "core/contracts/slow_requests.h"
 #include "core/scenario/measures/service_log.h"
 #include "core/timeline/health_limits.h"
 
 namespace netsplit {
-
-/// A request is slow only if it takes so many times as long as usual, and at least so long.
-inline constexpr int kTimesUsualForSlow = 10;
-inline constexpr Duration kLeastSlow = ms(500);
 
 /// The requests of a group that ended in one interval of time.
 struct RequestBucket {

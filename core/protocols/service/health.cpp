@@ -161,6 +161,7 @@ HealthProbe health_probe(const WorldSpec& spec) {
                                   route_probe(spec),
                                   connection_probe(spec),
                                   first_answer_probe(spec),
+                                  needed_time_probe(spec),
                                   readiness_probe(spec),
                                   limits_probe(spec)};
   if (!empty_answers.empty()) probes.emplace_back(std::move(empty_answers));

@@ -12,6 +12,8 @@ HealthProbe health_probe(const WorldSpec& spec);
 HealthProbe degradation_probe(const WorldSpec& spec);
 /// Clients whose first request is still under way, where the steps of services are slow enough to explain that.
 HealthProbe first_answer_probe(const WorldSpec& spec);
+/// Clients whose requests take far longer than their steps and links need.
+HealthProbe needed_time_probe(const WorldSpec& spec);
 /// Requests of one path that fail while others succeed, and paths that a service does not know.
 HealthProbe route_probe(const WorldSpec& spec);
 /// Services that crash or do not get ready, and load balancers whose checks of a path have taken out every server.

@@ -1,0 +1,188 @@
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <optional>
+#include <span>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/base/rng.h"
+#include "core/contracts/slow_requests.h"
+#include "core/contracts/spec_roles.h"
+#include "core/protocols/parts/service/routes.h"
+#include "core/protocols/parts/service/service.h"
+#include "core/protocols/service/client.h"
+#include "core/protocols/service/health.h"
+#include "core/protocols/service/load_balancer.h"
+#include "core/protocols/service/probe_parts.h"
+#include "core/text/plain_text.h"
+
+namespace netsplit::service {
+namespace {
+
+/// Draws how long a request takes that is alone in a system without faults. In doubt it gives too much: steps side by side add up,
+/// and caches miss.
+class LoneRequest {
+ public:
+  explicit LoneRequest(const World& world) : world_(world) {}
+
+  /// Three in four take at most so long. Nothing if they reach a node whose steps are not known here, or too many nodes.
+  std::optional<Duration> needed_by(NodeId node, const Client& client) {
+    constexpr std::size_t kDraws = 64;
+    std::vector<Duration> times;
+    while (times.size() < kDraws && is_known_)
+      times.push_back(call(node, servers_of(client.caller), client.config.bytes, head_of(client), 0));
+    if (!is_known_) return std::nullopt;
+    std::sort(times.begin(), times.end());
+    return times[kDraws * 3 / 4];
+  }
+
+ private:
+  static constexpr int kMostVisits = 50'000;
+  static constexpr int kMostHops = 64;
+  static constexpr Duration kCap = std::chrono::hours{24};  ///< So that no sum overflows.
+
+  static std::vector<NodeId> servers_of(const Caller& caller) {
+    std::vector<NodeId> nodes;
+    for (const Balancer::Server& server : caller.balancer.servers) nodes.push_back(server.node);
+    return nodes;
+  }
+
+  RequestHead head_of(const Client& client) {
+    if (client.kinds.empty()) return {};
+    const std::uint64_t drawn = rng_.below(client.kinds.back().weight_sum);
+    const auto is_it = [&](const Client::Kind& kind) { return drawn < kind.weight_sum; };
+    return *std::find_if(client.kinds.begin(), client.kinds.end(), is_it)->head;
+  }
+
+  Duration draw(const Distribution& time) { return std::min(time.draw(rng_), kCap); }
+
+  /// One message, with the CPU time that its receiver spends on it.
+  Duration message(NodeId from, NodeId to, std::int64_t bytes) {
+    const LinkProfile& link = world_.network().profile(from, to);
+    Duration time = draw(link.latency) + draw(world_.host(to).service_time);
+    for (const Distribution& hop : link.further) time += draw(hop);
+    if (rng_.chance(link.reorder)) time += draw(link.reorder_by);
+    if (link.bits_per_second > 0)
+      time += Duration{bytes * 8'000'000'000 / static_cast<std::int64_t>(link.bits_per_second)};
+    const Duration per_kilobyte = std::min<Duration>(world_.host(from).per_kilobyte + world_.host(to).per_kilobyte, 1h);
+    return std::min(time + per_kilobyte * (bytes / 1000), kCap);
+  }
+
+  Duration call(NodeId from, std::span<const NodeId> servers, std::int64_t bytes, const RequestHead& head, int hops) {
+    is_known_ = is_known_ && !servers.empty() && hops < kMostHops && ++visits_ < kMostVisits;
+    if (!is_known_) return {};
+    const NodeId to = servers[static_cast<std::size_t>(rng_.below(servers.size()))];
+    Duration time = message(from, to, bytes);
+    if (const auto* service = world_.role(to).as<Service>()) {
+      time += steps(to, *service, head, hops) + message(to, from, service->config.reply_bytes);
+    } else if (const auto* balancer = world_.role(to).as<LoadBalancer>()) {
+      const BackendRoute* route = balancer->config.route_for(head.path);
+      // The answer may be large, and this link is not known to be quicker than the one behind it.
+      is_known_ = world_.network().profile(to, from).bits_per_second == 0;
+      time += call(to, route ? route->backends : servers_of(balancer->caller), bytes, head, hops + 1) +
+              message(to, from, 0);
+    } else {
+      is_known_ = false;
+    }
+    return std::min(time, kCap);
+  }
+
+  Duration steps(NodeId node, const Service& service, const RequestHead& head, int hops) {
+    const ServiceConfig& config = service.config;
+    if (config.depth > 0 && hops >= config.depth) return {};
+    const StepRange range = steps_of(config, find_route(config.routes, head));
+    Duration time{};
+    for (std::size_t i = range.first; i < range.end; ++i) {
+      const Step& step = config.steps[i];
+      if (!rng_.chance(step.chance)) {
+        i += step.bound.covers;
+      } else if (step.action == Step::Do::work || step.action == Step::Do::wait) {
+        time += draw(step.time);
+      } else if (step.action == Step::Do::call && !step.uses_driver()) {
+        const bool is_looked_up = step.balance.resolver != kNobody && i < service.flow.callers.size();
+        time += calls(node, step, is_looked_up ? servers_of(service.flow.callers[i]) : step.to, head, hops);
+      } else {
+        is_known_ = false;
+      }
+    }
+    return std::min(time, kCap);
+  }
+
+  /// Calls that are made at once may have to share their servers.
+  Duration calls(NodeId node, const Step& step, const std::vector<NodeId>& servers, RequestHead head, int hops) {
+    if (!step.path.empty()) head.path = step.path;
+    const bool to_all = step.fan_out == Step::FanOut::all && !servers.empty();
+    const std::size_t count = to_all ? servers.size() : static_cast<std::size_t>(step.times);
+    Duration longest{};
+    Duration sum{};
+    for (std::size_t i = 0; i < count; ++i) {
+      const std::span<const NodeId> all(servers);
+      const Duration time = call(node, to_all ? all.subspan(i, 1) : all, step.bytes, head, hops + 1);
+      longest = std::max(longest, time);
+      sum += time;
+    }
+    return std::max(longest, sum / std::max<std::int64_t>(std::ssize(servers), 1));
+  }
+
+  const World& world_;
+  Rng rng_;
+  int visits_ = 0;
+  bool is_known_ = true;
+};
+
+class NeededTimeProbe {
+ public:
+  explicit NeededTimeProbe(const WorldSpec& spec) {
+    for_each_of<Client>(spec, [&](NodeId id, const Client&) { clients_.push_back({id}); });
+  }
+  bool empty() const { return clients_.empty(); }
+
+  void operator()(const World& world, ProbeReport& report) {
+    for (Watched& watched : clients_) {
+      const auto* client = running<Client>(world, watched.node);
+      // A median is at most twice the mean, which is cheaper to find.
+      if (!client || client->ok == 0 || client->latency_sum / static_cast<std::int64_t>(client->ok) < kLeastSlow / 2)
+        continue;
+      if (std::exchange(watched.config_changes, world.config_changes()) != world.config_changes())
+        watched.needed = longer_of(watched, LoneRequest(world).needed_by(watched.node, *client));
+      const Duration median{client->latency.quantile_ppm(500'000)};
+      if (!watched.needed || median < slow_from(*watched.needed)) continue;
+      report.raise(cause(kSlowerThanNeededKind, world, watched.node), [&] {
+        return Diagnosis{fmt::format("requests took {} (median), although their steps and links need about {}",
+                                     rough_text(median), rough_text(*watched.needed))};
+      });
+    }
+  }
+
+ private:
+  struct Watched {
+    NodeId node = kNobody;
+    std::optional<std::uint32_t> config_changes = {};  ///< When `needed` was found.
+    std::optional<Duration> needed = {};
+  };
+
+  /// The median covers the requests of all configs so far.
+  static std::optional<Duration> longer_of(const Watched& watched, std::optional<Duration> needed) {
+    return needed ? std::max(needed, watched.needed) : needed;
+  }
+
+  /// To two digits.
+  static std::string rough_text(Duration time) {
+    Duration unit{1};
+    while (time / unit >= 100) unit *= 10;
+    return duration_text((time + unit / 2) / unit * unit);
+  }
+
+  std::vector<Watched> clients_;
+};
+
+}  // namespace
+
+HealthProbe needed_time_probe(const WorldSpec& spec) {
+  NeededTimeProbe probe(spec);
+  return probe.empty() ? HealthProbe{} : HealthProbe(std::move(probe));
+}
+
+}  // namespace netsplit::service

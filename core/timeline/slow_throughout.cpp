@@ -1,0 +1,80 @@
+#include "core/timeline/slow_throughout.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "core/contracts/slow_requests.h"
+
+namespace netsplit {
+namespace {
+
+constexpr std::uint64_t kLeastForMedian = 20;  ///< requests
+
+double latency_seconds(const RequestBucket& bucket) { return static_cast<double>(bucket.latency_us) / 1e6; }
+
+Duration mean_latency_in(const RequestBucket& bucket) {
+  return bucket.succeeded == 0 ? Duration{} : resource::duration_of(latency_seconds(bucket) / bucket.succeeded);
+}
+
+/// The share of all clients' time that their requests spent in queues. Nothing if much of the waiting cannot have been theirs.
+std::optional<double> queued_share(const RequestLog& log, const RunHealth& health) {
+  double queued = 0;
+  for (const resource::Use& use : health.resources)
+    if (use.id.kind != resource::Kind::backlog && use.id.kind != resource::Kind::workers)
+      queued += use.account.queue_seconds;
+  double total = 0;
+  for (const RequestGroup& group : log.groups()) {
+    if (group.long_polls) continue;
+    for (const RequestBucket& bucket : group.buckets) total += latency_seconds(bucket);
+    // Queues have counted the pending requests too, which are about halfway.
+    total += latency_seconds(group.newest) +
+             static_cast<double>(group.pending) * resource::seconds_in(mean_latency_in(group.newest)) / 2;
+  }
+  constexpr double kMostShare = 1.2;  // Queues are sampled, so their sum is not exact.
+  if (total == 0 || queued > kMostShare * total) return std::nullopt;
+  return std::min(queued / total, 1.0);
+}
+
+/// Empty if the group is not slow.
+std::string slow_symptom(const ClientHealth& client, const RequestLog& log, std::span<const HealthPeriod> probed,
+                         const RunHealth& health) {
+  for (const HealthPeriod& period : probed)
+    if (period.ongoing && period.node == client.node) return period.symptom;
+  const std::optional<double> queued = queued_share(log, health);
+  if (!queued || client.median < slow_from(resource::duration_of((1 - *queued) * resource::seconds_in(client.median))))
+    return {};
+  return fmt::format("requests took {} (median), and spent most of that in queues", health_time_text(client.median));
+}
+
+}  // namespace
+
+void add_slow_throughout(const RequestLog& log, std::span<const HealthPeriod> probed, const HealthLimits& limits,
+                         RunHealth& health) {
+  for (const ClientHealth& client : health.clients) {
+    if (client.succeeded < kLeastForMedian || client.median < kLeastSlow) continue;
+    const RequestGroup& group = *std::find_if(log.groups().begin(), log.groups().end(),
+                                              [&](const RequestGroup& g) { return g.first == client.node; });
+    // A median lags behind a recovery.
+    if (group.newest.succeeded > 0 && 2 * mean_latency_in(group.newest) < kLeastSlow) continue;
+    const RequestBucket& first = group.buckets.empty() ? group.newest : *group.buckets.begin();
+    HealthPeriod period{.kind = std::string(HealthPeriod::kSlow), .subject = client.name};
+    period.from = std::max(Time{}, first.from - mean_latency_in(first));
+    period.to = std::min(group.newest.to, health.at);
+    period.ongoing = health.at - period.to <= std::max(limits.interval, client.median);
+    if (period.ongoing) period.to = health.at;
+    if (period.length() <= limits.tolerated) continue;
+    period.brief = slow_symptom(client, log, probed, health);
+    if (period.brief.empty()) continue;
+    period.symptom = client.name + ": " + period.brief;
+    period.alarm = true;
+    period.node = client.node;
+    period.requests = client.succeeded;
+    health.add(std::move(period));
+  }
+}
+
+}  // namespace netsplit
