@@ -176,7 +176,50 @@ bool awaits_first_start(const RunHealth& health, Time now) {
          std::any_of(health.periods.begin(), health.periods.end(), never_started);
 }
 
+/// The reader's or the script's, up to the moment shown.
+std::optional<ScriptedCommand> last_command(const Timeline& timeline, const Scenario& scenario) {
+  const World& world = timeline.world();
+  std::optional<ScriptedCommand> last;
+  const std::vector<ScriptedCommand>& script = scenario.spec.script;
+  const auto next = std::partition_point(script.begin(), script.end(),
+                                         [&](const ScriptedCommand& line) { return line.at <= world.now(); });
+  if (next != script.begin()) last = *std::prev(next);
+  for (const PlacedCommand& placed : timeline.commands())
+    if (placed.at <= world.now() && placed.steps <= world.steps() && (!last || placed.at >= last->at))
+      last = {placed.at, placed.command};
+  return last;
+}
+
+/// What happens at a moment shows in health only when the requests that were sent right after it have ended.
+bool may_show_later(Time at, const Timeline& timeline, const HealthLimits& limits) {
+  const Time noticed = at + limits.noticed;
+  if (timeline.furthest() < noticed) return true;
+  // A request that hangs for longer than this is a finding of its own.
+  if (timeline.furthest() > noticed + 2 * limits.tolerated) return false;
+  const std::vector<Operation>& operations = timeline.recorder().operations();
+  for (auto op = operations.rbegin(); op != operations.rend() && op->invoked >= at; ++op)
+    if (op->invoked <= noticed && op->outcome == Outcome::pending) return true;
+  return false;
+}
+
 }  // namespace
+
+RunVerdict for_drawing(RunVerdict verdict, const Timeline& timeline, const Scenario& scenario) {
+  if (verdict.tone != Tone::good) return verdict;
+  const std::optional<ScriptedCommand> last = last_command(timeline, scenario);
+  if (last && may_show_later(last->at, timeline, HealthLimits(scenario.until))) {
+    put_before(
+        verdict, tr("Too soon to tell"),
+        trf("At {}, {}. Play on to see what that does.", moment(last->at), tell(timeline, last->command, last->at)));
+    verdict.tone = Tone::plain;
+  } else if (verdict.health && verdict.health->status == HealthStatus::unknown) {
+    put_before(verdict, tr("Health unknown"), trf("Health is unknown: {}.", verdict.health->unknown_because));
+    verdict.tone = Tone::plain;
+  } else {
+    verdict.badge = tr("All is well");
+  }
+  return verdict;
+}
 
 HealthAt health_at(const RunHealth& health, Time now) {
   const auto rank = [](const HealthPeriod& p) {

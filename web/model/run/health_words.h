@@ -24,6 +24,10 @@ HealthAt health_at(const RunHealth& health, Time now);
 RunVerdict with_health(RunVerdict claims, const RunHealth& health, const Timeline& timeline,
                        bool expects_start = false);
 
+/// Whoever draws a system has made no claims, so a good verdict speaks of its health instead. It waits until that is known, also for
+/// the last fault.
+RunVerdict for_drawing(RunVerdict verdict, const Timeline& timeline, const Scenario& scenario);
+
 /// The first line of the report, which does not call a run healthy in the middle of a disruption.
 std::string health_headline(const RunHealth& health);
 

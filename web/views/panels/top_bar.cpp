@@ -9,6 +9,7 @@
 #include "web/model/actions/actions.h"
 #include "web/model/gallery/paths.h"
 #include "web/model/lesson/lesson_words.h"
+#include "web/model/run/health_words.h"
 #include "web/views/common/withheld_verdict.h"
 
 namespace netsplit {
@@ -247,10 +248,7 @@ RunVerdict shown_verdict(const PanelContext& context) {
   if (context.lesson.picture()) return {.badge = tr("Verdict"), .sentence = context.verdict.sentence};
   if (is_catching_up(context))
     return {.badge = tr("Running again"), .sentence = tr("The run is being computed again after the change.")};
-  RunVerdict verdict = context.verdict;
-  // Whoever draws a system has made no claims, and would not know which are meant.
-  if (context.panes.drawing && verdict.tone == Tone::good) verdict.badge = tr("All is well");
-  return verdict;
+  return context.panes.drawing ? for_drawing(context.verdict, context.timeline, context.scenario) : context.verdict;
 }
 
 void draw_top_bar(const PanelContext& context, Rect rect, std::string_view other_subject) {
