@@ -25,6 +25,7 @@
 #include "core/text/json_text.h"
 #include "core/text/json_tree.h"
 #include "core/text/plain_text.h"
+#include "core/timeline/missed_faults.h"
 #include "core/timeline/outcome_words.h"
 #include "core/timeline/score_text.h"
 #include "scenarios_embedded.h"
@@ -130,6 +131,12 @@ std::string report_json(const search::Trial& trial, Scoreboard* board, search::R
   const Datum ignored = ignored_input(trial.scenario());
   for (const Datum& field : ignored.items) json = with_field(json, field.key, compact_json_of(field));
   json = with_field(json, "assessment", search::assess(trial).json(require).take());
+  if (const std::vector<std::string> missed = missed_fault_lines(trial.world()); !missed.empty()) {
+    JsonText list;
+    list.array();
+    for (const std::string& line : missed) list.put({}, line);
+    json = with_field(json, "missed_faults", std::move(list.end()).take());
+  }
   search::DecisiveDefaults defaults(trial);
   play(defaults);
   if (!defaults.empty()) json = with_field(json, "rests_on", defaults.json().take());
@@ -202,9 +209,10 @@ std::string verification_text(const Verification& verification, const Link& link
 int run(const RunRequest& request) {
   auto opened = open_source(request.what, request.load);
   if (const auto* error = std::get_if<InputError>(&opened)) return bad_input(request.what, *error);
-  const Source& source = std::get<Source>(opened);
-  const Scenario& scenario = source.scenario;
+  auto& source = std::get<Source>(opened);
   std::string warning = warn_of_other_rules(source);
+  if (const auto error = extend_objectives(source, request.until)) return bad_input(request.what, *error);
+  const Scenario& scenario = source.scenario;
   const bool lines = request.format == Format::transcript;
   Transcript transcript(scenario.spec.hosts);
   const auto board = scoreboard_of(scenario);

@@ -15,6 +15,7 @@
 #include "core/timeline/bill.h"
 #include "core/timeline/brief.h"
 #include "core/timeline/health_report.h"
+#include "core/timeline/missed_faults.h"
 
 namespace netsplit::cli {
 namespace {
@@ -103,8 +104,8 @@ std::string health_clause(const RunHealth& health) {
   }
   if (health.is_bad() || health.mild_slowdown()) return fmt::format("the run is {}", status_text(health));
   if (ended == 0) return "the run is healthy; " + service_text(health);
-  return failed == 0 ? "the run is healthy"
-                     : fmt::format("the run is healthy, although {} of requests failed", percent_of(failed, ended));
+  const std::string healthy = "the run is healthy" + latency_text(health);
+  return failed == 0 ? healthy : fmt::format("{}, although {} of requests failed", healthy, percent_of(failed, ended));
 }
 
 std::string verdict_of(const search::Trial& trial, const std::vector<ClaimLine>& claims) {
@@ -213,7 +214,9 @@ void print_run(const RunReport& report, bool verbose) {
   const ScenarioRun& run = trial.run();
   const std::vector<ClaimLine> claims = claim_lines(trial);
   if (run.stopped_because()) say("STOPPED: {}\n", *run.stopped_because());
-  say_wrapped({}, verdict_of(trial, claims));
+  const bool has_miss = has_missed_fault(run.world());
+  say_wrapped(
+      {}, verdict_of(trial, claims) + (has_miss ? " A fault did nothing, so the script was not fully tested." : ""));
   print_claims(claims, !trial.health().is_bad(), verbose);
   say_lines(verbose ? health_report(trial.health())
                     : short_health_report(without_missed_objectives(trial.health(), claims)));

@@ -14,6 +14,7 @@
 #include "core/timeline/command_words.h"
 #include "core/timeline/health_report.h"
 #include "core/timeline/idle_slowdown.h"
+#include "core/timeline/missed_faults.h"
 
 namespace netsplit::search {
 
@@ -24,11 +25,7 @@ std::vector<std::string> missed_faults(const Trial& trial) {
     lines.push_back(fmt::format("No fault {}: the first is due at {}, and this answer covers the run up to {}.",
                                 script.front().at > trial.run().until() ? "happened" : "had time to act",
                                 duration_text(script.front().at), duration_text(trial.run().until())));
-  const Strikes& strikes = trial.world().strikes();
-  const auto missed = [](const Strike& strike) { return strike.post.found.empty(); };
-  if (const auto* first = std::find_if(strikes.begin(), strikes.end(), missed); first != strikes.end())
-    lines.push_back(fmt::format("A fault at {} did nothing, because there was no {}.", duration_text(first->at),
-                                one_line(first->post.office(), 80)));
+  for (std::string& line : missed_fault_lines(trial.world())) lines.push_back(std::move(line));
   // Otherwise the line on health says it.
   if (const auto idle = first_idle_slowdown(script, trial.world()); idle && trial.health().is_bad())
     lines.push_back("The " + idle_slowdown_text(*idle, trial.world()) + ".");
@@ -96,6 +93,8 @@ std::vector<std::string> verdict_lines(const Trial& trial, const std::vector<std
         percent_of(static_cast<std::int64_t>(lost), static_cast<std::int64_t>(ended))));
   else if (is_flawless && !assumed.empty())
     lines.push_back("The claims hold, and " + service_text(health) + ", but a real system may do worse.");
+  else if (is_flawless && !latency_text(health).empty())
+    lines.push_back("The claims hold, and " + service_text(health) + ". If that is too slow, write an objective.");
   else if (is_flawless)
     lines.push_back(
         fmt::format("{}: the claims hold, and {}.",

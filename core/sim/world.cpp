@@ -18,6 +18,7 @@ World::World(WorldSpec spec)
       domains_(std::move(spec.domains), hosts_->size()),
       monitors_(std::move(spec.monitors)),
       violations_(std::vector<Violation>{}),
+      missed_steps_(std::vector<MissedStep>{}),
       processes_(std::move(spec.processes)) {
   tcp_ = TcpState::of(*hosts_);
   taps_.seed(spec.seed);

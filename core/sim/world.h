@@ -14,6 +14,7 @@
 #include "core/sim/machine/process.h"
 #include "core/sim/monitor.h"
 #include "core/sim/network.h"
+#include "core/sim/observation/missed_steps.h"
 #include "core/sim/observation/record.h"
 #include "core/sim/run_totals.h"
 #include "core/sim/stepping/world_scratch.h"
@@ -111,6 +112,8 @@ class World {
   const std::vector<Monitor>& monitors() const { return monitors_; }
   /// Whom commands found that were aimed at posts.
   const Strikes& strikes() const { return strikes_; }
+  /// The first steps of the script that hit nothing. Posts that nobody held are among the strikes instead.
+  const std::vector<MissedStep>& missed_steps() const { return *missed_steps_; }
   /// Who holds this post now, in its newest term; nobody whose host is off.
   std::vector<NodeId> holders(const Post& post) const;
   /// True if this node is the very same in both worlds' memory: then it is equal. (May be false for equal ones.)
@@ -279,6 +282,7 @@ class World {
   std::vector<Monitor> monitors_;
   bool heard_ = false;  ///< some monitors are shown the records
   Cow<std::vector<Violation>> violations_;
+  Cow<std::vector<MissedStep>> missed_steps_;  ///< No part of the records or of the hash.
   Time now_{};
   std::uint64_t steps_ = 0;
   std::uint64_t events_ = 0;

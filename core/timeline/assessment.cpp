@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "core/protocols/assumptions.h"
+#include "core/timeline/missed_faults.h"
 
 namespace netsplit::search {
 namespace {
@@ -17,7 +18,7 @@ struct RunRule {
 };
 
 /// In the order of RunFinding::Rule.
-constexpr std::array<RunRule, 9> kRunRules{{
+constexpr std::array<RunRule, 10> kRunRules{{
     {"claim-broken", Status::violated, Status::violated},
     {"never-started", Status::violated, Status::violated},
     {"bad-health", Status::holds, Status::violated},
@@ -26,6 +27,7 @@ constexpr std::array<RunRule, 9> kRunRules{{
     {"claim-unknown", Status::unknown, Status::unknown},
     {"claim-open", Status::holds, Status::holds},
     {"health-unknown", Status::holds, Status::unknown},
+    {"fault-missed", Status::holds, Status::unknown},
     {"drill-finding", Status::violated, Status::violated},
 }};
 static_assert(kRunRules.size() == static_cast<std::size_t>(RunFinding::Rule::drill_finding) + 1);
@@ -83,6 +85,7 @@ JsonText Assessment::json(Require require) const {
 
 RunFacts facts_of(const Scenario& scenario, const World& world, bool stopped) {
   RunFacts facts{.stopped = stopped, .has_unsupported_input = !scenario.doubts.empty()};
+  facts.has_missed_fault = has_missed_fault(world);
   for (const Violation& violation : world.violations())
     if (!lists_claim(facts.broken, violation.claim->name)) facts.broken.emplace_back(violation.claim->name);
   const auto add = [&](std::vector<std::string>& list, std::string_view claim) {
@@ -115,6 +118,7 @@ Assessment assess(const RunFacts& facts) {
   add_if(facts.stopped, Rule::run_stopped);
   add_if(facts.health == HealthStatus::degraded || facts.health == HealthStatus::down, Rule::bad_health);
   add_if(facts.health == HealthStatus::unknown, Rule::health_unknown);
+  add_if(facts.has_missed_fault, Rule::fault_missed);
   add_if(facts.has_drill_finding, Rule::drill_finding);
   if (facts.input) assessment.input = *facts.input;
   return assessment;

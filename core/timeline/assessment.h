@@ -28,6 +28,7 @@ struct RunFinding {
     claim_unknown,
     claim_open,  ///< The run was meant to end before the claim's deadline.
     health_unknown,
+    fault_missed,   ///< A step of the script hit nothing.
     drill_finding,  ///< An ordinary fault does harm that the user has not accepted.
   };
   Rule rule = Rule::claim_broken;
@@ -57,6 +58,7 @@ struct RunFacts {
   bool has_unsupported_input = false;
   bool failed_to_start = false;
   std::optional<HealthStatus> health = {};  ///< Nothing if it is not asked.
+  bool has_missed_fault = false;
   bool has_drill_finding = false;
   const InputReview* input = nullptr;
 };

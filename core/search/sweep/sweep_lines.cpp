@@ -206,6 +206,7 @@ std::string write_result(const SweepHeader& header, const TrialResult& result) {
   }
   if (result.has_health) json.put("health", name_of(result.health)).put("bad_for_ns", result.bad_for.count());
   if (result.failed_to_start) json.put("failed_to_start", true);
+  if (result.has_missed_fault) json.put("fault_missed", true);
   json.object("figures");
   for (std::size_t i = 0; i < header.figures.size(); ++i)
     if (result.values[i]) json.put(header.figures[i].name, *result.values[i]);
@@ -295,6 +296,7 @@ Expected<TrialResult> read_result(const SweepHeader& header, std::string_view li
     result.bad_for = Duration{members.number<std::int64_t>("bad_for_ns")};
   }
   result.failed_to_start = members.flag("failed_to_start");
+  result.has_missed_fault = members.flag("fault_missed");
   result.values.resize(header.figures.size());
   members.each("figures", Json::Kind::object, [&](Json j) {
     const auto found = std::find_if(header.figures.begin(), header.figures.end(),

@@ -34,6 +34,7 @@ struct TrialResult {
   HealthStatus health = HealthStatus::unknown;
   Duration bad_for{};
   bool failed_to_start = false;                     ///< See Trial::failed_to_start.
+  bool has_missed_fault = false;                    ///< A step of the script hit nothing.
   std::vector<std::optional<std::int64_t>> values;  ///< One for each figure of the header.
   bool operator==(const TrialResult&) const = default;
 };

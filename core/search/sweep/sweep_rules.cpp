@@ -19,7 +19,7 @@ std::uint64_t outcome_digest(const SweepHeader& header, TrialResult result) {
   result.hash = result.records_hash = 0;
   if (!result.stopped.empty()) result.stopped = "yes";
   result.also_held.clear();
-  result.has_health = result.failed_to_start = false;
+  result.has_health = result.failed_to_start = result.has_missed_fault = false;
   Hasher hasher;
   hash_into(hasher, write_result(header, result));
   return hasher.value();

@@ -132,6 +132,7 @@ void count_health(SweepSummary::Health& health, const TrialResult& result) {
   else
     (result.health == HealthStatus::down ? health.down : health.degraded).push_back(result.seed);
   if (result.failed_to_start) health.failed_to_start.push_back(result.seed);
+  if (result.has_missed_fault) health.missed_fault.push_back(result.seed);
   health.longest = std::max(health.longest, result.bad_for);
 }
 
@@ -169,7 +170,8 @@ void SweepSummary::add(const TrialResult& result) {
                  .stopped = !result.stopped.empty(),
                  .has_unsupported_input = !variant.caveats.empty(),
                  .failed_to_start = result.failed_to_start,
-                 .health = result.has_health ? result.health : HealthStatus::unknown};
+                 .health = result.has_health ? result.health : HealthStatus::unknown,
+                 .has_missed_fault = result.has_missed_fault};
   for (const TrialResult::BrokenClaim& b : result.broken) {
     Claim& claim = claim_of(variant, b.claim);
     claim.seeds.push_back(result.seed);
@@ -260,6 +262,8 @@ void SweepSummary::write_health(std::size_t index, const std::string& what, std:
   }
   if (!health.failed_to_start.empty())
     out += fmt::format("  FAILED    to start: {}\n", seeds_text(health.failed_to_start));
+  if (!health.missed_fault.empty())
+    out += fmt::format("  missed    a fault did nothing with {}\n", seeds_text(health.missed_fault));
 }
 
 /// The figures tell an error from a missing answer. To a user both are failures, as they are to health.

@@ -47,6 +47,7 @@ class SweepSummary {
     std::vector<std::uint64_t> degraded;  ///< seeds
     std::vector<std::uint64_t> down;
     std::vector<std::uint64_t> failed_to_start;
+    std::vector<std::uint64_t> missed_fault;
     Duration longest{};  ///< the most time that any run was degraded or down
   };
   struct Variant {

@@ -1,6 +1,7 @@
 #include "core/search/sweep/sweep_trial.h"
 
 #include <cassert>
+#include "core/timeline/missed_faults.h"
 
 namespace netsplit::search {
 
@@ -42,6 +43,7 @@ TrialResult SweepTrial::result() const {
   result.health = trial_.health().status;
   result.bad_for = trial_.health().bad_for();
   result.failed_to_start = trial_.failed_to_start();
+  result.has_missed_fault = has_missed_fault(trial_.world());
   result.values = watch_.take(trial_, header_.figures);
   return result;
 }

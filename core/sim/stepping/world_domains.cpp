@@ -2,6 +2,7 @@
 #include <memory>
 #include <utility>
 
+#include "core/sim/observation/missed_steps.h"
 #include "core/sim/world.h"
 
 // What the owners of nodes let happen: messages at their borders, changes in their windows, versions one node at a time.
@@ -92,7 +93,15 @@ bool World::follow_script(Event& event) {
     }
     if (in_a_row) domains_.changed(line.by, now_ + line.pace);
   }
+  if (line_misses(*script_, event.key, *this)) missed_steps_.write().push_back(missed_step(line.command, *this));
+  const RecordId first_record = next_record_;
+  const std::size_t earlier_strikes = strikes_.size();
   apply(line.command);
+  // Whom a post stands for is known only now. Without a record nothing has changed, so it is not too late to ask.
+  if (strikes_.size() > earlier_strikes && next_record_ == first_record && missed_steps().size() < kMostMissedSteps)
+    if (const std::vector<Command> struck = aimed(as_it_struck(line.command, now_, strikes_));
+        !struck.empty() && would_miss(struck.front(), *this))
+      missed_steps_.write().push_back(missed_step(struck.front(), *this));
   return true;
 }
 

@@ -10,6 +10,7 @@
 #include "core/text/plain_text.h"
 #include "core/timeline/assessment.h"
 #include "core/timeline/command_words.h"
+#include "core/timeline/missed_faults.h"
 #include "icons.h"
 #include "web/base/format.h"
 #include "web/base/words.h"
@@ -297,6 +298,12 @@ RunVerdict judge(const Timeline& timeline, const Scenario& scenario, const Store
             {},
             tr("Verdict unknown"),
             why_unknown(assessment.findings.front(), timeline, scenario, store),
+            kNoRecord};
+  if (has_missed_fault(world))
+    return {Tone::waiting,
+            {},
+            tr("A fault did nothing"),
+            missed_fault_lines(world).front() + tr(" No claim is broken, but the script was not fully tested."),
             kNoRecord};
   const auto waits = [](const Monitor& monitor) { return monitor.waits(); };
   if (scenario.program && std::any_of(world.monitors().begin(), world.monitors().end(), waits))

@@ -222,4 +222,33 @@ TEST_CASE("a broken objective is named as its author has spelled it", "[full]") 
   CHECK(judge(run.timeline, run.scenario, StoreJudge()).badge == "Broken: Spanner Within 50 ms");
 }
 
+TEST_CASE("A drawing is not called well before the reader's crash can have shown") {
+  Run run(
+      R"("nodes": [{"name": "users", "role": "service.client", "config": {"servers": ["web1", "web2"], "timeout": "3s"}},
+                       {"name": "web1..web2", "role": "service"}, {"name": "idle", "role": "service"}])");
+  const auto badge_at = [&](Time when) {
+    RunVerdict verdict = run.verdict_at(when);
+    const RunHealth health = run.timeline.health({});
+    verdict.health = &health;
+    return for_drawing(verdict, run.timeline, run.scenario).badge;
+  };
+  CHECK(badge_at(Time{}) == "Health unknown");
+  CHECK(badge_at(5 * kSecond) == "All is well");
+  run.timeline.act(command::Crash{run.timeline.world().find("idle")});
+  CHECK(badge_at(5 * kSecond) == "Too soon to tell");
+  CHECK(badge_at(7 * kSecond) == "All is well");
+  run.timeline.act(command::Crash{run.timeline.world().find("web1")});
+  for (const int seconds : {7, 9, 12, 20}) CHECK(badge_at(seconds * kSecond) != "All is well");
+  CHECK(badge_at(4 * kSecond) == "All is well");
+}
+
+TEST_CASE("A fault that hits nothing is told from its moment on") {
+  Run run(R"("nodes": [{"name": "db1..db3", "role": "raft.server"}],
+             "faults": [{"at": "2s", "do": "drop_message", "message": 1}])");
+  const RunVerdict after = run.verdict_at(3 * kSecond);
+  CHECK(after.tone == Tone::waiting);
+  CHECK(begins(after.sentence, "A fault at 2 s did nothing, because message 1 was not in flight."));
+  CHECK(run.verdict_at(kSecond).tone == Tone::good);
+}
+
 }  // namespace netsplit::health_words_test
