@@ -102,6 +102,12 @@ std::optional<Expected<Scenario>> Tutor::run_for(const request::Learn& asked) co
   return load_scenario(own_text_, now.name, how);
 }
 
+bool Tutor::ends_with_readers_run() const {
+  const bool has_sliders = lesson_.steps() > 0 && !lesson_.lesson()->steps.back().sliders.empty();
+  return !run_.timeline().commands().empty() || has_action_settings_ ||
+         (has_sliders && run_.scenario().text != own_text_);
+}
+
 std::string Tutor::kept(std::string_view scenario) const {
   if (!options_.embed) return storage_.kept(place_of_lesson(std::string(scenario)));
   for (const auto& part : in_embed_)
@@ -189,7 +195,11 @@ void Tutor::handle(const request::Learn& asked) {
       enter_step();
       break;
     case What::choose: lesson_.choose(asked.number); break;
-    case What::type: lesson_.type(asked.text); break;
+    case What::type:
+      if (!lesson_.active() || lesson_.at_verdict() || !lesson_.step().question) break;
+      lesson_.type(asked.text);
+      if (!lesson_.answered(lesson_.progress().step)) notifier_.say(number_wanted_words(*lesson_.step().question));
+      break;
     case What::hint: lesson_.show_hint(); break;
     case What::act: begin_action(asked.number); break;
     case What::retry:

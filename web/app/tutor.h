@@ -56,6 +56,8 @@ class Tutor {
   void resume();
   /// Begins at this step, with the run as the steps before it leave it.
   void begin_at(int step);
+  /// Whether the last step has left a run that the reader made: by hand, with a goal's button or with a slider.
+  bool ends_with_readers_run() const;
   /// The scenario before any slider was moved.
   const std::string& own_text() const { return own_text_; }
   /// Goes on with the step that was shown, if the page was closed or reloaded during this lesson.

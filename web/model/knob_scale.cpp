@@ -69,10 +69,12 @@ std::optional<std::int64_t> typed_value(const Knob& knob, std::string_view typed
   constexpr std::uint64_t kMost = std::uint64_t{1} << 60;
   switch (knob.kind) {
     case Kind::duration: take(parse_duration(whole), [](Duration d) { return d.count(); }); break;
-    case Kind::share:
-      take(parse_ratio(plain(whole).substr(0, plain(whole).find('%')), 100 * Ratio::kOne),
-           [](Ratio r) { return r.ppb / 100; });
+    case Kind::share: {
+      std::string digits = plain(whole);
+      if (digits.ends_with('%')) digits.pop_back();
+      take(parse_ratio(digits, 100 * Ratio::kOne), [](Ratio r) { return r.ppb / 100; });
       break;
+    }
     case Kind::rate:
     case Kind::factor: take(parse_ratio(typed, kMost), ppb); break;
     case Kind::bandwidth: take(parse_bandwidth(plain(whole)), itself); break;

@@ -1,15 +1,23 @@
 #include "core/scenario/teaching/lesson.h"
 
+#include <fmt/format.h>
+
+#include <algorithm>
 #include <cmath>
 #include <cstdlib>
-#include <utility>
 
 #include "core/scenario/measures/per_cent.h"
+#include "core/text/plain_text.h"
 
 namespace netsplit {
 namespace {
 
 constexpr std::size_t kLongestTyped = 16;
+
+/// 0 if it is no unit of time.
+std::int64_t nanoseconds_in(std::string_view unit) {
+  return parse_duration('1' + std::string(unit)).value_or(Duration::zero()).count();
+}
 
 }  // namespace
 
@@ -28,20 +36,42 @@ std::string tidy_number(std::string_view typed) {
 }
 
 std::optional<Amount> typed_amount(std::string_view typed, std::string_view unit) {
-  const std::string digits = tidy_number(typed);
-  if (digits.empty() || digits.find_first_of("0123456789") == std::string::npos) return std::nullopt;
+  std::string text(typed);
+  std::erase(text, ' ');
+  if (text.size() > kLongestTyped) return std::nullopt;
+  // A count has no decimals, so the comma of "1,000" separates thousands.
+  if (unit.empty() && text.size() > 4 && text[text.size() - 4] == ',') std::erase(text, ',');
+  std::replace(text.begin(), text.end(), ',', '.');
+  if (text.starts_with('+')) text.erase(0, 1);
+  if (unit == kPerCent && text.ends_with(kPerCent)) text.pop_back();
+  const std::int64_t ns = nanoseconds_in(unit);
+  if (text != tidy_number(text)) {
+    const auto duration = ns > 0 ? parse_duration(text) : std::nullopt;
+    return duration ? std::optional(Amount{Amount::Unit::duration, duration->count(), {}}) : std::nullopt;
+  }
   char* end = nullptr;
-  const double value = std::strtod(digits.c_str(), &end);
-  if (*end != '\0') return std::nullopt;
-  constexpr std::pair<std::string_view, double> kNanoseconds[] = {{"us", 1e3}, {"ms", 1e6}, {"s", 1e9}, {"min", 6e10}};
-  for (const auto& [name, ns] : kNanoseconds)
-    if (name == unit) {
-      if (std::abs(value) * ns > 9e18) return std::nullopt;
-      return Amount{Amount::Unit::duration, static_cast<std::int64_t>(std::llround(value * ns)), {}};
-    }
+  const double value = std::strtod(text.c_str(), &end);
+  if (text.empty() || *end != '\0') return std::nullopt;
+  if (ns > 0) {
+    const double scaled = value * static_cast<double>(ns);
+    if (std::abs(scaled) > 9e18) return std::nullopt;
+    return Amount{Amount::Unit::duration, static_cast<std::int64_t>(std::llround(scaled)), {}};
+  }
   if (unit == kPerCent && std::abs(value) < 9e14) return Amount{Amount::Unit::number, std::llround(value * 10), {}};
   if (std::abs(value) > 9e15 || value != std::round(value)) return std::nullopt;
   return Amount{Amount::Unit::number, static_cast<std::int64_t>(value), {}};
+}
+
+std::string stored_answer(const Amount& typed, std::string_view unit) {
+  const std::int64_t ns = nanoseconds_in(unit);
+  if (ns == 0) return std::to_string(typed.number);
+  // Of the digits that fit, a double has all.
+  const std::int64_t whole = typed.number / ns;
+  const int decimals = static_cast<int>(kLongestTyped - std::min(kLongestTyped, std::to_string(whole).size() + 2));
+  std::string digits = fmt::format("{:.{}f}", static_cast<double>(typed.number) / static_cast<double>(ns), decimals);
+  if (decimals > 0) digits.erase(digits.find_last_not_of('0') + 1);
+  if (digits.ends_with('.')) digits.pop_back();
+  return digits;
 }
 
 bool is_right_answer(const LessonQuestion& question, int choice, std::string_view typed, const Amount& measured) {

@@ -127,8 +127,12 @@ struct Lesson {
   std::string keywords = {};  ///< Only the search reads them.
 };
 
-/// The number that was typed, as an amount of this unit ("", "us", "ms", "s", "min"); nothing when it is none.
+/// What was typed for a question with this unit ("", "%", "us", "ms", "s", "min"). A time may name another unit. Nothing if it is
+/// no number, or has a unit that does not fit.
 std::optional<Amount> typed_amount(std::string_view typed, std::string_view unit);
+/// What progress and homework keep of it: a bare number in the question's unit, so "0.235" for 235 ms where seconds are asked for.
+/// Per cent are kept as thousandths.
+std::string stored_answer(const Amount& typed, std::string_view unit);
 /// A typed number, limited in length and to harmless characters.
 std::string tidy_number(std::string_view typed);
 bool is_within(const Amount& typed, const Amount& answer, Ratio tolerance);

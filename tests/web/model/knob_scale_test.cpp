@@ -51,6 +51,8 @@ TEST_CASE("what is typed without a unit is in the one that stands there") {
   CHECK(typed_value(kLoss, "2.5 %") == 25'000'000);
   CHECK(typed_value(kBandwidth, "3") == 3'000'000);
   CHECK(typed_value(kAttempts, "7") == 7);
+  CHECK_FALSE(typed_value(kLoss, "5 %/s"));
+  CHECK_FALSE(typed_value(kAttempts, "7k"));
   CHECK_FALSE(typed_value(kAttempts, "0"));
   CHECK_FALSE(typed_value(kAttempts, "101"));
   CHECK_FALSE(typed_value(kAttempts, "many"));

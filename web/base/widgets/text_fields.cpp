@@ -154,8 +154,7 @@ bool text_field(const Ui& ui, const std::string& id, std::string& text, const Te
   if (!fields().of_platform && look.kind == FieldKind::value)
     return input_text(ui, id, text, look, font, ImGuiInputTextFlags_AutoSelectAll) ||
            ImGui::IsItemDeactivatedAfterEdit();
-  if (!fields().of_platform)
-    return input_text(ui, id, text, look, font, look.kind == FieldKind::number ? ImGuiInputTextFlags_CharsDecimal : 0);
+  if (!fields().of_platform) return input_text(ui, id, text, look, font, 0);
   const bool entered = frame_field(ui, {.id = id, .kind = look.kind}, text, look, font);
   const bool chooses = look.kind == FieldKind::command && ImGui::IsKeyPressed(ImGuiKey_Enter, false);
   return entered || chooses;

@@ -197,8 +197,7 @@ void LessonGuide::type(std::string_view number) {
   LessonProgress::Step* at = changed_step();
   if (!at || !step().question || answered(progress_.step)) return;
   const std::string& unit = step().question->unit;
-  if (const auto amount = typed_amount(number, unit))
-    at->typed = unit == kPerCent ? std::to_string(amount->number) : tidy_number(number);
+  if (const auto amount = typed_amount(number, unit)) at->typed = stored_answer(*amount, unit);
 }
 
 std::string LessonGuide::typed(int step) const {

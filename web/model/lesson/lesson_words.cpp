@@ -322,4 +322,10 @@ std::string lesson_json(const LessonGuide& guide, TextElements out) {
   return out.done();
 }
 
+std::string number_wanted_words(const LessonQuestion& question) {
+  if (question.unit.empty()) return tr("Type a whole number, without a unit.");
+  if (question.unit == kPerCent) return tr("Type a number of per cent, such as 25.");
+  return trf("Type a number in {}, or a time with its unit, such as 250 ms.", question.unit);
+}
+
 }  // namespace netsplit

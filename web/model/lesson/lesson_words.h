@@ -53,4 +53,7 @@ std::string off_script_words(const LessonGuide& guide);
 /// The reply to the wrong button that was pressed, in CommonMark; empty if there is none.
 std::string distractor_words(const LessonGuide& guide);
 
+/// What the question takes as an answer, for a reader who has typed something else.
+std::string number_wanted_words(const LessonQuestion& question);
+
 }  // namespace netsplit

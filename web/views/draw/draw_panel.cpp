@@ -6,7 +6,6 @@
 #include <array>
 #include <utility>
 
-#include "core/base/leading_number.h"
 #include "core/edit/annotations.h"
 #include "core/edit/parts.h"
 #include "core/search/capacity/assumed_values.h"
@@ -33,12 +32,6 @@ std::int64_t next_wait(Duration now, int step) {
                                : std::lower_bound(kWaits.begin(), kWaits.end(), ms);
   if (step > 0) return (above == kWaits.end() ? ms : *above) * 1'000'000;
   return (above == kWaits.begin() ? ms : *(above - 1)) * 1'000'000;
-}
-
-/// Nothing if the row was left alone, or got something else than a whole number from 1 to `most`.
-std::optional<std::int64_t> count_after(const PanelForm::Stepped& done, std::int64_t count, std::int64_t most) {
-  const std::int64_t next = done.typed ? leading_number(*done.typed) : count + done.step;
-  return next != count && next >= 1 && next <= most ? std::optional(next) : std::nullopt;
 }
 
 /// The form changes them. This is how a keyboard says that they are right.
@@ -224,9 +217,7 @@ void DrawPanel::draw_part(const PanelContext& context, std::size_t part) {
   ImGui::SameLine();
   if (button(context.ui, "draw.remove", remove)) context.ask(request::Draw{Ask::remove, part, kNone, 0, {}});
   const auto count = static_cast<std::int64_t>(p.nodes.size());
-  const PanelForm::Stepped counted = form_.stepper(context, "draw.count", {tr("How many")}, fmt::to_string(count),
-                                                   count > 1, count < kMostMachinesOfPart);
-  if (const auto next = count_after(counted, count, kMostMachinesOfPart))
+  if (const auto next = form_.count(context, "draw.count", {tr("How many")}, count, kMostMachinesOfPart))
     context.ask(request::Draw{Ask::count, part, kNone, *next, {}});
   settings_.draw(context, drawing_, form_, std::get<NodeId>(context.selection.what));
   draw_assumed_values(context, drawing_.document().entries()[part]);
@@ -277,14 +268,16 @@ void DrawPanel::draw_line(const PanelContext& context, std::size_t part, std::si
         form_.stepper(context, id + ".timeout", {tr("Timeout"), tr("How long it waits for each answer.")},
                       knob_words(timeout, timeout.value));
     if (done.step != 0) ask(Ask::timeout, next_wait(line.timeout, done.step));
-    if (const auto typed = typed_value(timeout, done.typed.value_or(""))) ask(Ask::timeout, *typed);
+    if (const auto typed = typed_value(timeout, done.typed.value_or("")))
+      ask(Ask::timeout, *typed);
+    else if (done.typed)
+      form_.refuse(id + ".timeout", *done.typed, tr("a time such as 200 ms"));
   }
-  if (line.attempts > 0) {
-    const PanelForm::Stepped done =
-        form_.stepper(context, id + ".attempts", {tr("Attempts"), tr("The first try, and all retries.")},
-                      fmt::to_string(line.attempts), line.attempts > 1, line.attempts < kMostAttempts);
-    if (const auto next = count_after(done, line.attempts, kMostAttempts)) ask(Ask::attempts, *next);
-  }
+  if (line.attempts > 0)
+    if (const auto next =
+            form_.count(context, id + ".attempts", {tr("Attempts"), tr("The first try, and all retries.")},
+                        line.attempts, kMostAttempts))
+      ask(Ask::attempts, *next);
   const bool reads = line.kind->action == "read";
   if (!context.scenario.challenge && (reads || line.kind->action == "write") &&
       button(context.ui, id + ".action",

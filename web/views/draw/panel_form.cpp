@@ -7,8 +7,11 @@
 #include <cstdlib>
 #include <utility>
 
+#include "core/text/plain_text.h"
+#include "core/text/words.h"
 #include "icons.h"
 #include "web/base/widgets/text_fields.h"
+#include "web/base/words.h"
 
 namespace netsplit {
 namespace {
@@ -59,15 +62,27 @@ void PanelForm::begin_row(const PanelContext& context, const std::string& id, La
 }
 
 void PanelForm::end_row(const PanelContext& context, const std::string& id, Label label) const {
+  if (refused_ == id) {
+    small_print(context, refusal_);
+    context.ui.log.add("refusal." + refusal_, ImGui::GetItemRectMin(), ImGui::GetItemRectMax());
+  }
   if (explained_ != id || label.help.empty()) return;
   small_print(context, label.help);
   context.ui.log.add("help." + std::string(label.help), ImGui::GetItemRectMin(), ImGui::GetItemRectMax());
 }
 
+void PanelForm::refuse(std::string id, std::string_view typed, std::string_view expected) {
+  refused_ = std::move(id);
+  refusal_ = trf("Found {}, expected {}.", in_quotes(typed), expected);
+}
+
 std::optional<std::string> PanelForm::text(const PanelContext& context, const std::string& id, std::string_view hint,
                                            const std::string& value, float width, float height) {
   Field& field = fields_[id];
-  if (field.source != value) field = {value, value};
+  if (field.source != value) {
+    field = {value, value};
+    if (refused_ == id) refused_.clear();
+  }
   const bool is_complete = text_field(context.ui, id, field.typed,
                                       {.kind = FieldKind::value, .hint = hint, .width = width, .height = height});
   return is_complete && field.typed != value ? std::optional(std::exchange(field.typed, value)) : std::nullopt;
@@ -90,6 +105,7 @@ PanelForm::Stepped PanelForm::stepper(const PanelContext& context, const std::st
   context.ui.log.add(fmt::format("value.{}.{}", label.words, value), ImGui::GetItemRectMin(), ImGui::GetItemRectMax());
   ImGui::SetCursorScreenPos({at.x + side + field, at.y});
   if (press(".more", ICON_PLUS, more)) done.step = 1;
+  if (done.typed) refused_.clear();
   end_row(context, id, label);
   return done;
 }
@@ -105,8 +121,22 @@ std::optional<double> PanelForm::number(const PanelContext& context, const std::
   const double read = std::strtod(done.typed->c_str(), &end);
   std::string rest = end;
   std::erase(rest, ' ');
-  const bool is_number = end != done.typed->c_str() && read >= 0 && (rest.empty() || rest == unit);
-  return is_number ? std::optional(std::min(read, kLargest)) : std::nullopt;
+  const bool is_number = end != done.typed->c_str() && (rest.empty() || rest == unit);
+  double next = is_number ? read : -1;
+  if (const auto size = parse_duration('1' + std::string(unit)), time = parse_duration(*done.typed); size && time)
+    next = static_cast<double>(time->count()) / static_cast<double>(size->count());
+  if (next >= 0 && next <= kLargest) return next;
+  refuse(id, *done.typed, unit.empty() ? tr("a number from 0 to a million") : trf("a number in {}", unit));
+  return std::nullopt;
+}
+
+std::optional<std::int64_t> PanelForm::count(const PanelContext& context, const std::string& id, Label label,
+                                             std::int64_t value, std::int64_t most) {
+  const Stepped done = stepper(context, id, label, fmt::to_string(value), value > 1, value < most);
+  const std::int64_t next = done.typed ? parse_integer(trimmed(*done.typed)).value_or(0) : value + done.step;
+  if (next >= 1 && next <= most) return next != value ? std::optional(next) : std::nullopt;
+  if (done.typed) refuse(id, *done.typed, trf("a whole number from 1 to {}", most));
+  return std::nullopt;
 }
 
 bool PanelForm::toggle(const PanelContext& context, const std::string& id, Label label, bool is_on) {

@@ -1,4 +1,5 @@
 #pragma once
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
@@ -30,12 +31,17 @@ class PanelForm {
   /// The same for a number that is not negative. The buttons go through round numbers.
   std::optional<double> number(const PanelContext& context, const std::string& id, Label label, double value,
                                std::string_view unit = {});
+  /// The same for a whole number from 1 to `most`. Nothing unless it has changed.
+  std::optional<std::int64_t> count(const PanelContext& context, const std::string& id, Label label, std::int64_t value,
+                                    std::int64_t most);
   /// A switch. True when it was pressed.
   bool toggle(const PanelContext& context, const std::string& id, Label label, bool is_on);
   /// A button with the chosen value. True while its menu is open: then add its choices, and call `end_choices`.
   bool menu(const PanelContext& context, const std::string& id, Label label, std::string_view value);
   /// Shows the help of this row, as after a value that it cannot take.
   void explain(std::string id) { explained_ = std::move(id); }
+  /// Says below the row that it cannot take what was typed, until the next value is given.
+  void refuse(std::string id, std::string_view typed, std::string_view expected);
 
  private:
   /// Draws the label, and leaves the cursor where a control of this width begins.
@@ -48,6 +54,8 @@ class PanelForm {
   };
   std::map<std::string, Field> fields_;
   std::string explained_;
+  std::string refused_;  ///< The id of a row.
+  std::string refusal_;
 };
 
 }  // namespace netsplit

@@ -105,6 +105,8 @@ void draw_number(const PanelContext& context, std::string& typed) {
   const bool sensible = typed_amount(typed, question.unit).has_value();
   done = button(ui, "lesson.answer", {.label = tr("Answer"), .kind = ButtonKind::primary, .enabled = sensible}) || done;
   if (done && sensible) learn(context, LessonAction::type, 0, typed);
+  if (!sensible && !typed.empty())
+    paragraph(ui, context.fonts().regular14, context.colours().muted, number_wanted_words(question));
 }
 
 void draw_shown_hint(const PanelContext& context, const std::string& hint) {

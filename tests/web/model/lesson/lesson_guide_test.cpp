@@ -68,6 +68,9 @@ TEST_CASE("a number is right within its tolerance, in its unit") {
                                     {"4,6", Mark::right},
                                     {"5.6", Mark::wrong},
                                     {"5000", Mark::wrong},
+                                    {"5000 ms", Mark::right},
+                                    {"5 ms", Mark::wrong},
+                                    {"5 kg", Mark::open},
                                     {"-5", Mark::wrong},
                                     {"", Mark::open},
                                     {"abc", Mark::open},
@@ -83,6 +86,26 @@ TEST_CASE("a number is right within its tolerance, in its unit") {
   CHECK(typed_amount("7", "") == Amount{Amount::Unit::number, 7, {}});
   CHECK_FALSE(typed_amount("7.5", ""));
   CHECK_FALSE(typed_amount("9999999999999999", "min"));
+}
+
+TEST_CASE("the unit of a typed answer is read or refused") {
+  const auto stored = [](std::string_view typed, std::string_view unit) {
+    const auto amount = typed_amount(typed, unit);
+    return amount ? stored_answer(*amount, unit) : "refused";
+  };
+  CHECK(stored("235 ms", "s") == "0.235");
+  CHECK(stored("1,5s", "ms") == "1500");
+  CHECK(stored("1 min 30 s", "min") == "1.5");
+  CHECK(stored("100", "s") == "100");
+  CHECK(stored("0", "s") == "0");
+  CHECK(typed_amount(stored("1 s", "min"), "min") == typed_amount("1", "s"));
+  CHECK(stored("12.5 %", "%") == "125");
+  CHECK(stored("1,000", "") == "1000");
+  for (const char* unit : {"", "s", "%"})
+    for (const char* typed : {"2k", "1e3", "3 MB", "2 to 3", "ms"}) CHECK(stored(typed, unit) == "refused");
+  CHECK(stored("5 s", "") == "refused");
+  CHECK(stored("5 %", "s") == "refused");
+  CHECK(stored("5 ms", "%") == "refused");
 }
 
 TEST_CASE("a question whose answer never happens says so") {

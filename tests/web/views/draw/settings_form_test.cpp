@@ -40,7 +40,11 @@ TEST_CASE("values are typed, chosen and switched, and help stands below its row"
   CHECK(desk.shown("value.CPU time") == "12 ms");
   REQUIRE(desk.shown("help").find("From 0") != std::string::npos);
   CHECK(desk.widgets("help.").begin()->second.min.y >= desk.widget(time).max.y);
+  desk.enter("draw.count", "4k");
+  CHECK(desk.json("/nodes/1/name") == R"("api")");
+  CHECK(desk.shown("refusal") == R"(Found "4k", expected a whole number from 1 to 100.)");
   desk.enter("draw.count", "4");
+  CHECK(desk.shown("refusal").empty());
   CHECK(desk.json("/nodes/1/name") == R"("api1..api4")");
   desk.enter("draw.line0.timeout", "250");
   CHECK(desk.json("/nodes/1/config/steps/1/timeout") == R"("250ms")");
