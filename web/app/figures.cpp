@@ -50,7 +50,8 @@ bool Figures::handle(const Request& asked) {
 void Figures::advance() {
   session_.fails_in(kTheLesson, [&] {
     const bool at_verdict = session_.tutor.lesson().at_verdict();
-    if (!std::exchange(was_at_verdict_, at_verdict) && at_verdict && has_room_for_figure(ImGui::GetIO().DisplaySize))
+    if (!std::exchange(was_at_verdict_, at_verdict) && at_verdict && !session_.tutor.ends_with_readers_run() &&
+        has_room_for_figure(ImGui::GetIO().DisplaySize))
       session_.activities.begin(kFigureView);
     if (!player_ || session_.sheets.any() || !player_->advance(session_.now)) return;
     session_.notifier.say(player_->numbers_in_words());

@@ -6,7 +6,7 @@
 
 namespace netsplit {
 
-/// Plays the scenario's figure in the open run: when it is asked for, and at the end of the lesson.
+/// Plays the scenario's figure in the open run: when it is asked for, and at the end of a lesson whose run the reader has not changed.
 class Figures final : public Activity {
  public:
   explicit Figures(Session& session) : session_(session) {}

@@ -136,6 +136,26 @@ TEST_CASE("the figure is a lesson's last step and the first offer under Share, a
   CHECK_FALSE(desk.has_widget("diagram"));
 }
 
+TEST_CASE("a lesson ends with the run that the reader has repaired, and a button leads to the figure") {
+  const auto scenario = std::get<Scenario>(load_builtin("course/saga"));
+  const auto last = static_cast<int>(scenario.lesson->steps.size());
+  REQUIRE(scenario.lesson->steps.back().goal);
+  const std::vector<GoalAction>& actions = scenario.lesson->steps.back().goal->actions;
+  Desk desk;
+  desk.app->open({.scenario = "course/saga", .step = last});
+  settle(desk);
+  const auto right = std::find_if(actions.begin(), actions.end(), [](const GoalAction& a) { return !a.distractor; });
+  desk.app->learn("act." + std::to_string(right - actions.begin()), {});
+  settle(desk);
+  const std::string made = desk.read("text", "") + desk.state("commands");
+  REQUIRE(made != scenario.text + "0");
+  desk.app->learn("go." + std::to_string(last), {});
+  CHECK(numbers(desk).empty());
+  CHECK(desk.read("text", "") + desk.state("commands") == made);
+  desk.click("lesson.figure");
+  CHECK_FALSE(numbers(desk).empty());
+}
+
 TEST_CASE("on a phone, the end of a lesson leads to its figure and back") {
   Desk desk({}, nullptr, kPhone);
   desk.app->open({.scenario = "course/saga", .step = 4});
