@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "web/base/scenario_file.h"
 #include "web/base/words.h"
 #include "web/model/nodes/own_ids.h"
 
@@ -70,9 +71,9 @@ bool Controls::handle_page(const Request& asked) {
 }
 
 void Controls::save_scenario() {
-  const std::string& name = run_.scenario().name;
-  session_.platform.save_file(name.substr(name.rfind('/') + 1) + ".json", run_.scenario().text);
-  if (std::string warning = aws_view::warning_of_ids(run_.scenario().text); !warning.empty())
+  const std::string& text = run_.scenario().document().text();
+  session_.platform.save_file(file_name_of(run_.scenario()), text);
+  if (std::string warning = aws_view::warning_of_ids(text); !warning.empty())
     session_.notifier.tell({Tone::waiting, tr("Before you pass this file on"), {}, std::move(warning)},
                            Notifier::kLong);
 }

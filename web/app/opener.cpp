@@ -11,6 +11,7 @@
 #include "core/scenario/document/document.h"
 #include "core/scenario/teaching/listing.h"
 #include "core/text/plain_text.h"
+#include "core/text/words.h"
 #include "web/app/playable.h"
 #include "web/app/session.h"
 #include "web/base/built_in.h"
@@ -25,6 +26,36 @@ std::string stem_of(std::string_view file) {
   if (const auto slash = file.find_last_of("/\\"); slash != std::string_view::npos) file.remove_prefix(slash + 1);
   if (const auto dot = file.rfind('.'); dot != std::string_view::npos && dot > 0) file = file.substr(0, dot);
   return std::string(file);
+}
+
+/// The names that were most likely meant, as a question; empty if none is near. The topic may be wrong or missing.
+std::string nearest_scenarios(std::string_view name, std::vector<std::string_view> names) {
+  constexpr int kMost = 3;
+  const auto last_part = [](std::string_view of) { return of.substr(of.rfind('/') + 1); };
+  std::string listed;
+  for (int i = 0; i < kMost; ++i) {
+    std::vector<std::string_view> last_parts(names.size());
+    std::transform(names.begin(), names.end(), last_parts.begin(), last_part);
+    std::string_view nearest = nearest_name(name, names);
+    const std::string_view part = nearest_name(last_part(name), last_parts);
+    if (!part.empty() && last_part(nearest) != part)
+      nearest =
+          *std::find_if(names.begin(), names.end(), [&](std::string_view each) { return last_part(each) == part; });
+    if (nearest.empty()) break;
+    listed += (listed.empty() ? "" : tr(" or ")) + in_quotes(nearest);
+    std::erase(names, nearest);
+  }
+  return listed.empty() ? listed : trf("did you mean {}?", listed);
+}
+
+std::vector<std::string> own_scenario_names(Platform& platform) {
+  const std::string listed = platform.kept(std::string(kOwnTopic));
+  std::vector<std::string> names;
+  for (std::string_view rest = listed; !rest.empty();) {
+    const std::string_view line = take_line(rest);
+    names.push_back(std::string(kOwnScenarios).append(line.substr(0, line.find('\t'))));
+  }
+  return names;
 }
 
 }  // namespace
@@ -56,13 +87,16 @@ bool Opener::open_first() {
   if (!session_.is_workbench) return false;
   for (const EmbeddedScenario& embedded : embedded_scenarios())
     if (open_named(embedded.name)) return true;
-  if (session_.run.is_open()) return true;
+  if (!session_.run.is_open()) open_nothing();
+  return true;
+}
+
+void Opener::open_nothing() {
   Scenario empty;
   empty.name = "empty";
   empty.title = tr("Nothing to run");
   empty.summary = tr("Open a scenario file.");
   session_.start(std::move(empty), {});
-  return true;
 }
 
 bool Opener::open_chosen(const std::string& name) {
@@ -72,6 +106,7 @@ bool Opener::open_chosen(const std::string& name) {
   }
   if (!open_named(name)) return false;
   session_.platform.set_address_hash({});
+  begin_saved_figure(name);
   return true;
 }
 
@@ -80,17 +115,26 @@ bool Opener::open_named(std::string_view name) {
   const std::string text =
       assignments_ ? assignments_->text_of(std::string(name)) : std::string(text_in_edition(name, kEdition));
   if (!text.empty()) return open_text(text, name);
-  if (name.starts_with(kOwnScenarios)) {
-    if (const std::string own = session_.platform.kept(std::string(name)); !own.empty())
-      return open_own(own, std::string(name));
-    session_.fail(
-        {one_line(name.substr(kOwnScenarios.size()), 80),
-         tr("this browser has no scenario of that name. Your own scenarios stay in the browser where you wrote them; "
-            "to open them elsewhere, take a link or a file along")});
+  const bool is_own = name.starts_with(kOwnScenarios);
+  if (const std::string own = is_own ? session_.platform.kept(std::string(name)) : ""; !own.empty())
+    return open_own(own, std::string(name));
+  const std::vector<std::string> own_names = own_scenario_names(session_.platform);
+  std::vector<std::string_view> names(own_names.begin(), own_names.end());
+  if (!is_own)
+    for (const EmbeddedScenario& embedded : embedded_scenarios()) names.push_back(embedded.name);
+  std::string help = nearest_scenarios(name, std::move(names));
+  if (is_own) {
+    session_.fail({one_line(name.substr(kOwnScenarios.size()), 80),
+                   !help.empty() ? trf("this browser has no scenario of that name; {}", help)
+                                 : tr("this browser has no scenario of that name. Your own scenarios stay in the "
+                                      "browser where you wrote them; "
+                                      "to open them elsewhere, take a link or a file along")});
     return false;
   }
-  session_.fail(
-      {"scenario", trf("there is none called \"{}\"; press the title at the top to see them all", name.substr(0, 80))});
+  if (help.empty())
+    help = session_.options.embed ? tr("Share, in Netsplit, gives the code for an embed")
+                                  : tr("press the title at the top to see them all");
+  session_.fail({"scenario", trf("there is none called {}; {}", in_quotes(name), help)});
   return false;
 }
 
@@ -113,6 +157,7 @@ void Opener::open(const request::OpenAddress& address) {
   if (!open_for_view(address.scenario) || (address.step == 0 && !address.revisited) || begin_view_of_address()) return;
   Tutor& tutor = session_.tutor;
   const bool names_only_scenario = !embed && session_.options.view.empty();
+  if (names_only_scenario && !address.step && begin_saved_figure(address.scenario)) return;
   if (address.revisited) {  // Only a lesson that was under way goes on.
     tutor.come_back();
     if (names_only_scenario && tutor.lesson().progress().step < 0) session_.activities.begin(kIncidentView);
@@ -132,6 +177,14 @@ std::string Opener::keep_place(const std::string& name, std::string_view own) {
   session_.platform.keep(std::string(kOwnScenarios) + name, std::string(own));
   const std::string place = session_.platform.kept(kPlace);
   return place.starts_with(kOwnScenarios) ? place.substr(kOwnScenarios.size()) : name;
+}
+
+void Opener::note_saved_as_figure(const std::string& name, bool is_figure) {
+  session_.platform.keep(kOwnFigure + std::string(kOwnScenarios) + name, is_figure ? "1" : "");
+}
+
+bool Opener::begin_saved_figure(const std::string& place) {
+  return !session_.platform.kept(kOwnFigure + place).empty() && session_.activities.begin(kFigureView);
 }
 
 /// The faults that the reader left in it come back, unless it has changed in more than its title.
@@ -211,6 +264,8 @@ bool Opener::open_link(std::string_view link) {
   // The way back to a scenario of one's own, which is open: it is still that one.
   if (session_.run.is_open() && opened.scenario.text == session_.run.scenario().text)
     opened.scenario.name = session_.run.scenario().name;
+  else if (session_.platform.kept(kPlace) == std::string(kOwnScenarios) + opened.scenario.name)
+    session_.platform.keep(kNextIsNew, "1");  // All links have one name, and so has a scenario that was made of one.
   // A link to a step holds no run of its own, so it leads to the corrected lesson.
   if (Sharer::step_of(opened.link) && is_archived_text(opened.scenario.name, opened.scenario.text))
     if (auto corrected = load_builtin(opened.scenario.name, {opened.link.seed, opened.link.mutation});

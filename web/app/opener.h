@@ -39,6 +39,8 @@ class Opener {
 
   /// The scenario behind the home screen.
   bool open_first();
+  /// An empty stage.
+  void open_nothing();
   bool open_named(std::string_view name);
   /// What the reader chose in the picture. A link in the address stays until the other run is there, so that Back leads to it.
   bool open_chosen(const std::string& name);
@@ -49,6 +51,8 @@ class Opener {
 
   /// Gives what is about to run its address, and keeps `own`, its text, unless that is empty. Returns its name from now on.
   std::string keep_place(const std::string& name, std::string_view own);
+  /// Whether the reader's own scenario of this name opens as its figure from now on.
+  void note_saved_as_figure(const std::string& name, bool is_figure);
   /// What the address of this embed asks for and is not there. It is returned once.
   std::string take_complaint() { return std::exchange(complaint_, {}); }
 
@@ -58,6 +62,7 @@ class Opener {
   bool open_own(const std::string& text, const std::string& place);
   bool open_for_view(std::string_view name);
   bool begin_view_of_address();
+  bool begin_saved_figure(const std::string& place);
 
   Session& session_;
   Assignments* assignments_ = nullptr;  ///< null in the player

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/text/plain_text.h"
+#include "web/base/scenario_file.h"
 #include "web/base/words.h"
 #include "web/model/gallery/paths.h"
 
@@ -36,6 +37,12 @@ void Session::rerun_lesson(Scenario scenario) {
 }
 
 void Session::open_run(Scenario scenario, const LoadOptions& how, RunChange change) {
+  if (run.is_open() && is_in_yaml(run.scenario().document())) {
+    last_yaml_ = run.scenario().document();
+    name_of_last_yaml_ = run.scenario().name;
+  }
+  if (const ScenarioDocument written = as_written(scenario.document(), scenario.name); is_in_yaml(written))
+    scenario.set_document(written);
   if (!options.embed) lead_along(find_path(platform.kept(kPathPlace)), scenario);
   for (Feature* feature : features) feature->prepare(scenario);
   run.open(std::move(scenario), how);
@@ -57,6 +64,15 @@ void Session::tell_features(RunChange change) {
 const std::string& Session::authored_text() const {
   if (activities.scenario()) return activities.scenario()->text;
   return lesson_changed_run ? tutor.own_text() : run.scenario().text;
+}
+
+ScenarioDocument Session::authored_document() const {
+  const Scenario& open = run.scenario();
+  return as_written(authored_text() == open.text ? open.document() : ScenarioDocument(authored_text()), open.name);
+}
+
+ScenarioDocument Session::as_written(const ScenarioDocument& document, std::string_view name) const {
+  return name == name_of_last_yaml_ && document.text() == last_yaml_.json() ? last_yaml_ : document;
 }
 
 void Session::handle(const Request& request) {
@@ -83,7 +99,8 @@ void Session::refuse(std::string_view what, std::string_view why) { tell_of({one
 void Session::tell_of(const InputError& error) {
   sheets.close();  // It would lie over what is said now.
   const bool stays = run.is_open();
-  if (!stays) opener.open_first();
+  // In somebody's page, another run would pass for the one that was asked for.
+  if (!stays) options.embed ? opener.open_nothing() : static_cast<void>(opener.open_first());
   notifier.tell({Tone::bad, tr("This could not be opened"), error.path,
                  error.message + (stays ? tr("\nThe run on the screen stays as it was.") : "")});
 }

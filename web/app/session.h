@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/scenario/document/document.h"
 #include "web/app/activities.h"
 #include "web/app/feature.h"
 #include "web/app/opener.h"
@@ -43,6 +44,8 @@ class Session {
   void tell_features(RunChange change);
   /// The open scenario without what its lesson, figure or game has changed.
   const std::string& authored_text() const;
+  /// The same as its author wrote it, which may be in YAML. This is what is edited and stored.
+  ScenarioDocument authored_document() const;
 
   /// Gives the request to its feature. The player leaves one that has none to the workbench.
   void handle(const Request& request);
@@ -90,6 +93,11 @@ class Session {
  private:
   void open_run(Scenario scenario, const LoadOptions& how, RunChange change);
   void tell_of(const InputError& error);
+  ScenarioDocument as_written(const ScenarioDocument& document, std::string_view name) const;
+
+  /// Lessons, figures, sweeps and links run a scenario's JSON. When they come back to it, it gets its YAML back from here.
+  ScenarioDocument last_yaml_;
+  std::string name_of_last_yaml_;
 };
 
 }  // namespace netsplit

@@ -9,6 +9,7 @@
 #include "core/lesson/moves.h"
 #include "core/scenario/settings.h"
 #include "web/base/built_in.h"
+#include "web/base/own_scenarios.h"
 #include "web/base/words.h"
 
 namespace netsplit {
@@ -24,6 +25,17 @@ std::vector<PlacedCommand> scriptable(std::vector<PlacedCommand> commands) {
         placed.command);
   });
   return commands;
+}
+
+/// "Saga (2)" if the reader has a "Saga" already, and then "Saga (3)".
+std::string unused_title(Platform& platform, const std::string& title) {
+  const std::string listed = platform.kept(std::string(kOwnTopic));
+  const std::size_t bracket = title.find_last_not_of("0123456789)");
+  const bool is_numbered = title.ends_with(')') && bracket != title.npos && bracket > 0 && title[bracket] == '(';
+  const std::string stem = is_numbered ? title.substr(0, bracket) : title + ' ';
+  std::string unused = title;
+  for (int n = 2; listed.find('\t' + unused + '\n') != listed.npos; ++n) unused = fmt::format("{}({})", stem, n);
+  return unused;
 }
 
 }  // namespace
@@ -60,7 +72,8 @@ std::string Authoring::authoring_json() const {
 }
 
 /// Stores and returns the reader's own copy, which gives the run on the screen, with these changes.
-Expected<Scenario> Authoring::own_copy(const ScenarioDocument& original, bool scripts_faults, const Patch& changes) {
+Expected<Scenario> Authoring::own_copy(const ScenarioDocument& original, bool scripts_faults, const Patch& changes,
+                                       bool is_new) {
   const Scenario& open = run_.scenario();
   Patch patch = scripts_faults ? with_scripted(open, scriptable(run_.timeline().commands())) : Patch();
   if (find_embedded(open.name))
@@ -72,7 +85,10 @@ Expected<Scenario> Authoring::own_copy(const ScenarioDocument& original, bool sc
   const auto patched = original.with(patch);
   if (const auto* error = std::get_if<InputError>(&patched)) return *error;
   auto loaded = load_scenario(std::get<ScenarioDocument>(patched), open.name.substr(open.name.rfind('/') + 1));
-  if (auto* copy = std::get_if<Scenario>(&loaded)) copy->name = session_.opener.keep_place(copy->name, copy->text);
+  if (auto* copy = std::get_if<Scenario>(&loaded)) {
+    if (is_new) session_.platform.keep(kNextIsNew, "1");
+    copy->name = session_.opener.keep_place(copy->name, copy->document().text());
+  }
   return loaded;
 }
 
@@ -80,10 +96,11 @@ std::string Authoring::write_lesson(std::string_view title, std::string_view les
   session_.activities.end(false);
   const Expected<Datum> parsed = lesson.empty() ? Datum() : parse_datum(lesson);
   if (const auto* error = std::get_if<InputError>(&parsed)) return error->line();
-  auto loaded = own_copy(ScenarioDocument(session_.authored_text()), scripts_faults,
+  auto loaded = own_copy(session_.authored_document(), scripts_faults,
                          {Edit::set("/title", title), Edit::set("/lesson", std::get<Datum>(parsed))});
   if (const auto* error = std::get_if<InputError>(&loaded)) return error->line();
   auto& edited = std::get<Scenario>(loaded);
+  session_.opener.note_saved_as_figure(edited.name, false);
   // The commands of a preview's buttons are not the teacher's.
   if (scripts_faults || session_.lesson_changed_run || session_.tutor.lesson().active()) {
     const Time looked_at = run_.world().now();
@@ -102,8 +119,12 @@ std::string Authoring::write_lesson(std::string_view title, std::string_view les
 void Authoring::make_figure(const Datum& figure) {
   Patch changes{Edit::set("/figure", figure)};
   if (session_.screen.choice().parts) changes.push_back(Edit::set("/view/layout", "parts"));
-  auto loaded = own_copy(run_.scenario().document(), true, changes);
+  const Scenario& open = run_.scenario();
+  const bool is_another = open.document().written("/figure") || find_embedded(open.name);
+  if (is_another) changes.push_back(Edit::set("/title", unused_title(session_.platform, open.title)));
+  auto loaded = own_copy(open.document(), true, changes, is_another);
   if (const auto* error = std::get_if<InputError>(&loaded)) return session_.fail(*error);
+  session_.opener.note_saved_as_figure(std::get<Scenario>(loaded).name, true);
   session_.start(std::get<Scenario>(std::move(loaded)), {});
   session_.activities.begin(kFigureView);
 }

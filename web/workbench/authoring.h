@@ -22,7 +22,8 @@ class Authoring final : public Feature {
   bool handle(const Request& asked) override;
 
  private:
-  Expected<Scenario> own_copy(const ScenarioDocument& original, bool scripts_faults, const Patch& changes);
+  Expected<Scenario> own_copy(const ScenarioDocument& original, bool scripts_faults, const Patch& changes,
+                              bool is_new = false);
   void edit_lesson();
   void make_figure(const Datum& figure);
 

@@ -78,7 +78,7 @@ Expected<ScenarioDocument> Challenges::staged(const ScenarioDocument& design, st
 
 bool Challenges::allows(ScenarioDocument& design, const request::Draw& asked) {
   const Scenario& open = run_.scenario();
-  if (!open.challenge || !drawing_.on() || design.text() == open.text) return true;
+  if (!open.challenge || !drawing_.on() || design.json() == open.text) return true;
   follow_challenge();
   if (!mistake_.empty()) return true;  // Its author has to be able to repair it.
   const auto forbid = [&](const std::string& why) {
@@ -92,7 +92,7 @@ bool Challenges::allows(ScenarioDocument& design, const request::Draw& asked) {
   const auto& allowed = std::get<ScenarioDocument>(next);
   const auto is_overruled = [&](const Edit& edit) { return allowed.written(edit.place) != design.written(edit.place); };
   const bool sets_places = asked.what == request::Draw::What::set && !asked.patch.empty();
-  if (sets_places ? std::any_of(asked.patch.begin(), asked.patch.end(), is_overruled) : allowed.text() == open.text)
+  if (sets_places ? std::any_of(asked.patch.begin(), asked.patch.end(), is_overruled) : allowed.json() == open.text)
     return forbid(tr("The level sets the load, the faults, the prices, and some settings of the parts."));
   const auto loaded = load_scenario(allowed, open.name);
   if (const auto* changed = std::get_if<Scenario>(&loaded);

@@ -60,9 +60,9 @@ bool Designs::handle(const Request& asked) {
 }
 
 void Designs::follow(RunChange change) {
-  const std::string& text = run_.scenario().text;
+  const std::string& text = run_.scenario().document().text();
   // In a drawn system, a changed setting is recorded like any other edit.
-  if (change == RunChange::setting && drawing_.on() && !drawing_.shows(text)) {
+  if (change == RunChange::setting && drawing_.on() && !drawing_.shows(run_.scenario().text)) {
     drawing_.made({run_.scenario().document(), tr("A setting was changed."), {}});
     session_.platform.follow_text(run_.scenario().name, text);
   }
@@ -74,7 +74,7 @@ void Designs::advance() {
   session_.fails_in(later("The test of the design"), [&] { challenges_.advance(); });
   if (!drawing_.on() || drawing_.shows(run_.scenario().text)) return;
   drawing_.end();
-  session_.platform.text_runs(run_.scenario().text);
+  session_.platform.text_runs(run_.scenario().document().text());
 }
 
 void Designs::offer_in(ActionContext& here) const {
@@ -122,7 +122,7 @@ void Designs::begin_drawing() {
   session_.tutor.end_first_steps();
   if (session_.tutor.lesson().active()) session_.tutor.handle({request::Learn::What::leave, 0, {}});
   session_.screen.begin_drawing();
-  session_.platform.follow_text(run_.scenario().name, run_.scenario().text);
+  session_.platform.follow_text(run_.scenario().name, run_.scenario().document().text());
 }
 
 void Designs::draw_system(const request::Draw& asked) {
@@ -180,7 +180,7 @@ bool Designs::write(std::string_view text) {
   if (!drawing_.on()) return false;
   draw_system({.what = request::Draw::What::write, .text = std::string(text)});
   session_.frames.need();
-  return run_.scenario().text == text;
+  return run_.scenario().document().text() == text;
 }
 
 /// Rebuilds the run and seeks to the same time, if the new run reaches it, so that the change's effect is visible.

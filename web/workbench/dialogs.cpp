@@ -24,7 +24,7 @@ void Dialogs::show(Sheet sheet) {
   const OpenRun& run = session_.run;
   if (sheet == Sheet::sessions) return show_sessions({});
   // If the platform has an editor, the scenario text opens there.
-  if (sheet == Sheet::source && session_.platform.edit(run.scenario().name, run.scenario().text)) return;
+  if (sheet == Sheet::source && session_.platform.edit(run.scenario().name, run.scenario().document().text())) return;
   if (sheet == Sheet::figure) figure_.open(run.scenario(), run.world());
   session_.sheets.show(sheet);
 }

@@ -23,6 +23,7 @@
 #include "core/traces/reader.h"
 #include "web/base/built_in.h"
 #include "web/base/format.h"
+#include "web/base/scenario_file.h"
 #include "web/base/words.h"
 #include "web/model/aws/cloud_files.h"
 #include "web/model/samples/sample_files.h"
@@ -116,10 +117,14 @@ Expected<OpenedTraces> scenario_of_traces(std::string_view text, std::string_vie
 }  // namespace
 
 std::string complaint_about(std::string_view text) {
-  if (is_empty_draft(ScenarioDocument(std::string(text)))) return {};
-  const auto loaded = load_scenario(text, "draft");
+  const ScenarioDocument document{std::string(text)};
+  if (is_empty_draft(document)) return {};
+  const auto loaded = load_scenario(document, "draft");
   const auto* error = std::get_if<InputError>(&loaded);
-  return error ? error->line() : std::string();
+  if (!error) return {};
+  // The editor finds a path only in JSON.
+  const bool needs_line = is_in_yaml(document) && error->path.starts_with('/');
+  return (needs_line ? fmt::format("line {}, ", yaml_line(text, error->path)) : "") + error->line();
 }
 
 bool Files::handle(const Request& asked) {
@@ -184,10 +189,10 @@ bool Files::open_anything(std::string_view bytes, std::string_view name) {
   }
   if (file.kind == InputKind::yaml_scenario) {
     const auto json = scenario_json_of(text);
-    const auto* error = std::get_if<InputError>(&json);
-    if (!error) return open_anything(std::get<std::string>(json), name);
-    session_.fail({one_line(name, 80) + (error->path.empty() ? "" : ", " + error->path), error->message});
-    return false;
+    if (const auto* error = std::get_if<InputError>(&json)) {
+      session_.fail({one_line(name, 80) + (error->path.empty() ? "" : ", " + error->path), error->message});
+      return false;
+    }
   }
   if (file.importer) return open_imported(*file.importer, text, name, is_chosen());
   if (file.kind == InputKind::session_script) {
@@ -197,7 +202,7 @@ bool Files::open_anything(std::string_view bytes, std::string_view name) {
     return true;
   }
   const bool is_history = file.kind == InputKind::history;
-  if (!is_history && !name.ends_with(".json") && !looks_like_json(text)) {
+  if (!is_history && file.kind != InputKind::yaml_scenario && !name.ends_with(".json") && !looks_like_json(text)) {
     session_.refuse(name, tr("found text in no known format, expected a scenario, a Compose file, manifests, settings, "
                              "traces, alert rules, AWS policies, a history or a link"));
     return false;

@@ -188,11 +188,11 @@ void Homework::do_homework(const request::Homework& asked) {
     show_homework(HomeworkSheet::Tab::set);
   } else if (asked.action == "set_open") {
     const std::string& name = run_.scenario().name;
-    homework_sheet_.pick_only(
-        find_embedded(name) ? name
-                            : std::string(kOwnScenarios) + session_.opener.keep_place(name.substr(name.rfind('/') + 1),
-                                                                                      session_.authored_text()),
-        run_.scenario().title);
+    homework_sheet_.pick_only(find_embedded(name) ? name
+                                                  : std::string(kOwnScenarios) +
+                                                        session_.opener.keep_place(name.substr(name.rfind('/') + 1),
+                                                                                   session_.authored_document().text()),
+                              run_.scenario().title);
     show_homework(HomeworkSheet::Tab::set);
   } else if (asked.action == "copy") {
     const auto read = homework::read_link(asked.text);

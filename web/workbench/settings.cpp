@@ -49,7 +49,14 @@ void Settings::turn(const request::Turn& asked) {
     if (edit.place == "/seed") how.seed.reset();  // The seed is written into the text instead.
   const auto patched = latest.scenario.document().with(asked.patch);
   const auto* next = std::get_if<ScenarioDocument>(&patched);
-  if (!next) return;
+  const auto refuse = [&](const InputError& error) {
+    session_.notifier.tell({.tone = Tone::waiting,
+                            .title = trf("{} cannot be {} here", asked.name, asked.to),
+                            .path = error.path,
+                            .text = error.message},
+                           Notifier::kLong);
+  };
+  if (!next) return refuse(std::get<InputError>(patched));
   if (ScenarioDocument design = *next;
       !designs_.challenges().allows(design, {.what = request::Draw::What::set, .patch = asked.patch}))
     return;
@@ -58,12 +65,7 @@ void Settings::turn(const request::Turn& asked) {
     return;
   }
   auto loaded = load_scenario(*next, latest.scenario.name, how);
-  if (const auto* error = std::get_if<InputError>(&loaded))
-    return session_.notifier.tell({.tone = Tone::waiting,
-                                   .title = trf("{} cannot be {} here", asked.name, asked.to),
-                                   .path = error->path,
-                                   .text = error->message},
-                                  Notifier::kLong);
+  if (const auto* error = std::get_if<InputError>(&loaded)) return refuse(*error);
   if (!asked.held) session_.notifier.say(asked.name + " " + asked.to);
   if (next->json() != latest.scenario.text) designs_.challenges().forget_test();
   if (!have_the_same_nodes(std::get<Scenario>(loaded), latest.scenario)) {

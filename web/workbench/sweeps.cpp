@@ -6,6 +6,7 @@
 #include "core/search/cure/cure_words.h"
 #include "core/search/shrink/attempt.h"
 #include "web/base/format.h"
+#include "web/base/scenario_file.h"
 #include "web/base/words.h"
 #include "web/model/tool_actions/tool_actions.h"
 
@@ -34,12 +35,23 @@ bool Sweeps::handle(const Request& asked) {
 }
 
 void Sweeps::follow(RunChange /*change*/) {
+  simulated_ = run_.scenario().document();
+  // A trial has the mutation in its text.
+  if (run_.scenario().text == swept_text_ && run_.how().mutation != swept_mutation_) sweeper_.forget();
   sweeper_.follow(run_.scenario());
   cures_.follow(run_.scenario());
 }
 
+/// The run of a cure has another text, and does not count.
+bool Sweeps::has_other_faults_than_cures() const {
+  const Scenario& open = run_.scenario();
+  if (!cures_.search() || run_.seeking() || simulated_.json() != cured_.text) return false;
+  return open.seed != cured_.seed || open.mutation != cured_.mutation || run_.timeline().commands() != cured_.commands;
+}
+
 void Sweeps::advance() {
   sweeper_.shown(session_.now);
+  if (has_other_faults_than_cures()) cures_.forget();
   const auto look_for_cures = [&] {
     cures_.shown(session_.now);
     if (cures_.needs_frames() && cures_.advance()) tell_of_cures();
@@ -66,6 +78,8 @@ void Sweeps::sweep(const request::Sweep& asked) {
   if (asked.what != What::stop) cures_.stop();
   switch (asked.what) {
     case What::begin:
+      swept_text_ = run_.scenario().text;
+      swept_mutation_ = run_.how().mutation;
       if (sweeper_.begin(run_.scenario(), run_.how(), asked.choice, session_.now))
         session_.notifier.say(trf("The sweep begins: {} runs.", format_count(sweeper_.all())));
       else
@@ -98,6 +112,8 @@ void Sweeps::cure(const request::Cure& asked) {
     case What::begin: {
       sweeper_.stop();
       cures_.begin(scenario_to_cure(run_), run_.scenario());
+      simulated_ = run_.scenario().document();
+      cured_ = {run_.scenario().text, run_.scenario().seed, run_.scenario().mutation, run_.timeline().commands()};
       if (search::can_be_scripted(run_.timeline().commands()))
         return session_.notifier.say(tr("Trying the usual cures on this run and on others like it."));
       return session_.notifier.tell(
@@ -126,6 +142,12 @@ void Sweeps::open_cured(std::size_t cure) {
   }
   const std::string what = trf("Applied: {}.", chosen.candidate.name());
   ScenarioDocument cured = cures_.search()->cured(chosen).document();
+  // What was written since the search began stays: notes, the places of boxes, and comments.
+  if (const ScenarioDocument& open = run_.scenario().document(); open.text() != simulated_.text() || is_in_yaml(open)) {
+    const auto rebased = open.with_authored(patch_between(simulated_.authored(), cured.authored()));
+    if (const auto* error = std::get_if<InputError>(&rebased)) return session_.fail(*error);
+    cured = std::get<ScenarioDocument>(rebased);
+  }
   if (designs_.challenges().allows(cured, {request::Draw::What::set}) && designs_.make_change({cured, what, {}}))
     session_.notifier.tell({.tone = Tone::active, .title = what, .text = tr("Undo takes it back.")}, Notifier::kShort);
 }

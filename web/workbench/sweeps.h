@@ -33,6 +33,7 @@ class Sweeps final : public Feature {
   void sweep(const request::Sweep& asked);
   void cure(const request::Cure& asked);
   void tell_of_cures();
+  bool has_other_faults_than_cures() const;
   void open_cured(std::size_t cure);
   void open_trial(std::uint64_t trial);
 
@@ -41,6 +42,17 @@ class Sweeps final : public Feature {
   Designs& designs_;
   Sweeper sweeper_{session_.platform};
   Cures cures_{session_.platform};
+  /// Of the run that the search for a cure is about.
+  struct Origin {
+    std::string text;
+    std::uint64_t seed = 0;
+    std::string mutation;
+    std::vector<PlacedCommand> commands;
+  };
+  Origin cured_;
+  std::string swept_text_;
+  std::optional<std::string> swept_mutation_;  ///< That of the LoadOptions, which the text does not show.
+  ScenarioDocument simulated_;  ///< The open scenario before boxes were moved and notes written, which begins no run.
   mutable FigureLines figure_lines_;  ///< a cache for the text view
 };
 

@@ -211,4 +211,25 @@ TEST_CASE("the mark of an embed leads to its very run in Netsplit") {
   CHECK(whole.has_widget("top.share"));
 }
 
+TEST_CASE(
+    "a name that matches no scenario is reported with the nearest ones, and an embed plays nothing in its place") {
+  for (const char* name : {"raft/leader_crsh", "leader_crash", "course/leader-crash"}) {
+    INFO(name);
+    for (const char* view : {"", "figure", "lesson"}) {
+      Desk desk(embed(view, ""), nullptr, {640, 420});
+      desk.app->open({.scenario = name});
+      desk.idle(60);
+      CHECK(has(desk.state("notice"), R"(did you mean "raft/leader_crash")"));
+      CHECK(desk.has_widget("notice"));
+      CHECK(desk.nodes().empty());
+    }
+  }
+  Desk desk;
+  desk.page.notes["mine"] = "shop\tMy shop\n";
+  desk.app->open({.scenario = "mine/shpo"});
+  CHECK(has(desk.state("notice"), R"(did you mean "mine/shop"?)"));
+  CHECK_FALSE(desk.app->open_named("nothing/like/any/of/these"));
+  CHECK_FALSE(has(desk.state("notice"), "did you mean"));
+}
+
 }  // namespace netsplit::embed_test

@@ -50,7 +50,7 @@ void Drawing::end() {
 }
 
 void Drawing::follow(const ScenarioDocument& open_document) {
-  if (shows(open_document.json())) return;
+  if (!versions_.empty() && document().text() == open_document.text()) return;
   line_from = kNone;
   subject = {};
   request_.clear();
@@ -225,7 +225,7 @@ Drawing::Proposal Drawing::line_changed(const request::Draw& asked, const Scenar
 }
 
 void Drawing::made(const Change& change) {
-  if (shows(change.document.json()) && change.commands.empty()) return;
+  if (!versions_.empty() && document().text() == change.document.text() && change.commands.empty()) return;
   versions_.resize(at_ + 1);
   versions_.push_back(change);
   open(at_ + 1);

@@ -25,6 +25,8 @@ class Sweeper {
   /// wrong with the choice, which complaint() says in a line; the results that there are stay.
   bool begin(const Scenario& scenario, const LoadOptions& how, const SweepChoice& choice, double now);
   void stop();
+  /// Stops, and drops the results.
+  void forget();
   /// Where it was stopped.
   void go_on(double now);
   /// Another run was opened. Unless it is one of the sweep's scenario, the sweep ends and is forgotten.
@@ -64,7 +66,6 @@ class Sweeper {
 
  private:
   void begin_clock(double now);
-  void forget();
 
   Platform& platform_;
   SweepChoice choice_;

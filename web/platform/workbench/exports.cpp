@@ -58,6 +58,21 @@ EMSCRIPTEN_KEEPALIVE const char* netsplit_check(const char* text) {
   if (reason) answer = netsplit::trf("This text cannot be checked, because the check failed: {}.", *reason);
   return answer.c_str();
 }
+/// This and the next are valid until the next call.
+EMSCRIPTEN_KEEPALIVE const char* netsplit_title(const char* text) {
+  static std::string answer;
+  answer = netsplit::ScenarioDocument(text).authored()["title"].text;
+  return answer.c_str();
+}
+/// The text stays as it is if it cannot take the title.
+EMSCRIPTEN_KEEPALIVE const char* netsplit_with_title(const char* text, const char* title) {
+  static std::string answer;
+  const auto titled =
+      netsplit::ScenarioDocument(text).with_authored({netsplit::Edit::set("/title", std::string(title))});
+  const auto* document = std::get_if<netsplit::ScenarioDocument>(&titled);
+  answer = document ? document->text() : text;
+  return answer.c_str();
+}
 /// Valid until the next call.
 EMSCRIPTEN_KEEPALIVE const char* netsplit_sessions(const char* script, const char* products, const char* levels) {
   static std::string answer;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/scenario/document/document.h"
 #include "core/scenario/teaching/listing.h"
 #include "icons.h"
 #include "imgui_internal.h"
@@ -240,7 +241,7 @@ const std::string& HomeworkSheet::current_link() {
   if (std::exchange(linked_, assignment) == assignment) return link_;
   for (std::string& name : assignment.scenarios) {
     if (!name.starts_with(kOwnScenarios)) continue;
-    const std::string text = own_text_(name);
+    const std::string text = ScenarioDocument(own_text_(name)).json();
     name = homework::own_lesson_name(text);
     if (!assignment.own.emplace(name, text).second) name.clear();  // Two copies of one lesson.
   }

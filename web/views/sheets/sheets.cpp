@@ -9,6 +9,7 @@
 
 #include "icons.h"
 #include "web/base/format.h"
+#include "web/base/scenario_file.h"
 #include "web/base/text/fallback_glyphs.h"
 #include "web/base/words.h"
 #include "web/model/actions/actions.h"
@@ -31,20 +32,21 @@ void key_row(const PanelContext& context, const KeyLine& line) {
 
 void draw_source(const PanelContext& context, bool& open) {
   const float height = ImGui::GetIO().DisplaySize.y - 48;
+  const std::string& text = context.scenario.document().text();
   if (!begin_sheet(context.ui, "source",
-                   context.scenario.name.empty() ? tr("Scenario") : context.scenario.name + ".json", {760, height},
+                   context.scenario.name.empty() ? tr("Scenario") : file_name_of(context.scenario), {760, height},
                    open))
     return;
   if (button(context.ui, "source.copy", {.icon = ICON_COPY, .label = tr("Copy")}))
-    context.ask(request::Copy{context.scenario.text, tr("Scenario")});
+    context.ask(request::Copy{text, tr("Scenario")});
   ImGui::SameLine();
   if (button(context.ui, "source.save", {.icon = ICON_DOWNLOAD, .label = tr("Save as a file")}))
     context.ask(request::SaveFile{});
   ImGui::Dummy({0, 4});
   ImGui::PushFont(context.fonts().mono12);
-  fallback_glyphs().prepared(ImGui::GetFont(), context.scenario.text);
+  fallback_glyphs().prepared(ImGui::GetFont(), text);
   ImGui::PushTextWrapPos(0);
-  ImGui::TextUnformatted(context.scenario.text.data(), context.scenario.text.data() + context.scenario.text.size());
+  ImGui::TextUnformatted(text.data(), text.data() + text.size());
   ImGui::PopTextWrapPos();
   ImGui::PopFont();
   end_sheet();

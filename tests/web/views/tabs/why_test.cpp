@@ -217,6 +217,13 @@ TEST_CASE("cures are found for a fault given by hand", "[why]") {
   asked.click("why.cure");
   asked.wait("tried");
   CHECK(std::stoi(asked.view("cures")) > 0);
+  // They are no cures of a run with other faults.
+  asked.app->ask("undo");
+  asked.rest();
+  asked.arrive();
+  asked.rest();
+  CHECK(asked.view("tried") == "false");
+  CHECK(asked.widgets("why.open.").empty());
 }
 
 TEST_CASE("a change that leaves the system down is offered as no cure, and its run opens", "[why]") {
