@@ -193,3 +193,22 @@ test("a recording of real processes plays to its verdict, and rewinds", async (t
   assert.equal((await at(100)).records_hash, early.records_hash);
   assert.deepEqual(errors, []);
 });
+
+test("a result belongs to the code that was tested", async (t) => {
+  const { page, errors } = await open(t, { reduced: true, query: "scenario=exercises/echo" });
+  const { editor, press, says, type } = editorOf(page);
+  const code = await solution("echo");
+  await type(code);
+  await press("Run");
+  await says("Seed 1 passes");
+  await page.evaluate(() => {
+    const { editor: open } = netsplitPage;
+    open.toggleTest();
+    open.source.view.dispatch({ changes: { from: 0, insert: "throw 1;" } });
+  });
+  await says("You have changed the code since");
+  assert.equal(await page.evaluate(() => netsplitPage.editor.test.state), "stopped");
+  await editor.locator(".status.bad").waitFor();
+  assert.doesNotMatch(await editor.locator(".status").innerText() + await editor.locator(".pane").innerText(), /pass/);
+  assert.deepEqual(errors, []);
+});

@@ -2,8 +2,9 @@
 // the schema, runs it, and finds the draft again.
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import { click, pause, settle, state, until } from "./hands.mjs";
-import { longPassOnly, open, screenshot } from "./harness.mjs";
+import { readFile } from "node:fs/promises";
+import { click, drop, pause, probe, settle, state, textFile, until } from "./hands.mjs";
+import { longPassOnly, open, ready, screenshot } from "./harness.mjs";
 
 const text = (page) => page.evaluate(() =>
   [...document.getElementById("editor").shadowRoot.querySelectorAll(".cm-line")].map((line) => line.textContent).join("\n"));
@@ -119,4 +120,82 @@ test("a draft is found again, a link does not touch it, and Escape and Tab lead 
   assert.equal(await text(again), before);
   assert.equal(await again.evaluate(() => document.getElementById("editor").shadowRoot.activeElement?.className.includes("cm-content") ?? false), false);
   await settle(again);
+});
+
+const shop = `# Our shop.
+version: 3
+view: {layout: parts}
+nodes:
+  - {name: users, role: service.client, config: {servers: api}} # Few.
+  - {name: api, role: service}
+until: 20s
+`;
+
+async function drawingInYaml(t) {
+  const opened = await open(t, { reduced: true });
+  const { page } = opened;
+  await drop(page, { files: [textFile("shop.yaml", shop)] });
+  await until(page, (s) => s.scenario === "shop", "the shop");
+  await page.evaluate(() => netsplitPage.ask("draw.begin"));
+  await click(page, "draw.text");
+  await says(page, /This is what runs/);
+  return opened;
+}
+
+test("YAML stays the author's text in the editor, through a rename and a reload, and in its file", async (t) => {
+  const { page, errors } = await drawingInYaml(t);
+  assert.equal(await text(page), shop);
+  await put(page, shop.replace("role: service}", "role: servce}"));
+  await says(page, /line 6, .*did you mean "service"/);
+  assert.equal(await page.locator("#editor .cm-lintRange-error").textContent(), "- {name: api, role: servce}");
+  await page.keyboard.press("Control+z");
+  await page.evaluate(() => netsplitPage.mine.rename(netsplitPage.store.scenario("shop"), "Shop: new"));
+  await page.reload();
+  await ready(page);
+  assert.equal((await probe(page, "host")).title, "Shop: new");
+  const [saved] = await Promise.all([page.waitForEvent("download"), page.evaluate(() => netsplitPage.ask("save"))]);
+  assert.equal(saved.suggestedFilename(), "shop.yaml");
+  assert.equal((await readFile(await saved.path(), "utf8")).replace(/^title: .*\n/m, ""), shop);
+  assert.deepEqual(errors, []);
+});
+
+test("typed text that does not run yet survives an edit of the picture, and its undo", async (t) => {
+  const { page, errors } = await drawingInYaml(t);
+  const nodes = async () => Object.keys(await probe(page, "nodes")).length;
+  const has = (words) => page.locator("#editor .cm-content", { hasText: words }).waitFor();
+  const focus = () => page.locator("#editor .cm-content").focus();
+  await put(page, shop.replace("version: 3", "version: [3"));
+  await says(page, /line/);
+  await click(page, "draw.add.service");
+  await has("api2");
+  assert.match(await text(page), /version: \[3/);
+
+  // Both change the same place.
+  await focus();
+  const typed = (await text(page)).replace("version: [3", "version: 3").replace("api2", "{unfinished");
+  await put(page, typed);
+  await page.evaluate(() => netsplitPage.ask("undo"));
+  await page.locator("#editor").getByText("The picture has changed meanwhile").waitFor();
+  assert.deepEqual([await text(page), await nodes()], [typed, 2]);
+  await page.getByRole("button", { name: "Take the picture's text" }).click();
+  assert.equal(await text(page), shop);
+  await page.keyboard.press("Control+z");
+  assert.equal(await text(page), typed);
+  assert.deepEqual(errors, []);
+});
+
+test("typing that was undone is redone, also after the picture's undo", async (t) => {
+  const { page } = await drawingInYaml(t);
+  const count = (n) => page.waitForFunction((wanted) => Object.keys(netsplitPage.probe("nodes")).length === wanted, n);
+  await click(page, "draw.add.service");
+  await count(3);
+  await page.locator("#editor .cm-content").focus();
+  await put(page, "nodes: [unfinished");
+  await page.keyboard.press("Control+z");
+  await page.keyboard.press("Control+z");
+  await count(2);
+  await page.keyboard.press("Control+Shift+z");
+  await count(3);
+  await page.keyboard.press("Control+y");
+  assert.equal(await text(page), "nodes: [unfinished");
 });

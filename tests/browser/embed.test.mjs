@@ -63,6 +63,7 @@ async function loads(page) {
   await page.evaluate((own) => sim.load({ link: own }), link);
   assert.equal((await page.evaluate(() => sim.state())).hash, hash);
   assert.match(await refused(page, { name: "load", argument: { scenario: "no/such" } }), /none called/);
+  assert.match(await refused(page, { name: "load", argument: { scenario: "raft/leader_crsh" } }), /did you mean "raft\/leader_crash"/);
   assert.match(await refused(page, { name: "load", argument: { text: '{"version": 1, "nodes": [{"name": "a", "role": "raft.sever"}]}' } }), /raft\.server/);
   assert.equal((await page.evaluate(() => sim.state())).hash, hash, "the run stays");
   // Requests are done in order.

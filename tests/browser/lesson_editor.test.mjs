@@ -147,3 +147,24 @@ test("a lesson that the scenario refuses stays as a draft, and reaches no other 
   assert.equal(await field("Starts at").inputValue(), "99s");
   assert.deepEqual(errors, []);
 });
+
+test("Undo takes typing back apart from the step, and Redo brings both back", async (t) => {
+  const { page, errors } = await open(t, { reduced: true });
+  await drop(page, { files: [textFile("raft.json", system)] });
+  await until(page, (s) => s.scenario === "raft", "the dropped system");
+  const { press, field } = await openEditor(page);
+  await press("Add a step at this moment");
+  await field("Text").fill("Three servers keep one log.");
+  await field("Heading").fill("One log");
+  const typed = () => Promise.all([field("Text").inputValue(), field("Heading").inputValue()]);
+  await press("Undo");
+  assert.deepEqual(await typed(), ["Three servers keep one log.", ""]);
+  await press("Undo");
+  await press("Undo");
+  assert.equal(await field("Text").count(), 0);
+  await press("Redo");
+  await field("Text").press("Control+y");
+  await field("Text").press("Control+Shift+z");
+  assert.deepEqual(await typed(), ["Three servers keep one log.", "One log"]);
+  assert.deepEqual(errors, []);
+});

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { open, ready, screenshot } from "./harness.mjs";
-import { click, drop, settle, state, textFile, until, widget } from "./hands.mjs";
+import { click, drop, probe, settle, state, textFile, until, widget } from "./hands.mjs";
 
 const shop = (title, count = 3) => JSON.stringify({ version: 1, title, until: "20s", nodes: [{ name: `s1..s${count}`, role: "raft.server" }] }, null, 2);
 const shows = (page, scenario) => until(page, (s) => s.scenario === scenario && s.sheet === 0, `${scenario} on the screen`);
@@ -128,4 +128,84 @@ test("on a phone the list of one's own fits, and works by touch", async (t) => {
   await screenshot(page, "mine_phone");
   assert.equal(await page.evaluate(() => document.getElementById("shelf").scrollWidth <= document.getElementById("shelf").clientWidth), true);
   assert.deepEqual(errors, []);
+});
+
+test("a second figure of one scenario is kept beside the first, and its address opens it", async (t) => {
+  const { page, errors } = await open(t, { query: "scenario=course/saga", reduced: true });
+  for (const [name, caption] of [["saga", "First"], ["saga 2", "Second"]]) {
+    await page.evaluate(() => netsplitPage.ask("make_figure"));
+    await page.locator("input.field.form").first().fill(caption);
+    if (name === "saga") await click(page, Object.keys(await probe(page, "widgets")).find((id) => id.startsWith("maker.control.")));
+    await click(page, "maker.make");
+    await shows(page, name);
+  }
+  const kept = await page.evaluate(() => netsplitPage.mine.there().map(({ name, text }) => [name, JSON.parse(text).figure.caption]));
+  assert.deepEqual(kept, [[`${kept[1][0]} (2)`, "Second"], [kept[1][0], "First"]]);
+  await page.reload();
+  await ready(page);
+  await page.locator("#lesson").getByText("Second").waitFor({ state: "attached" });
+  await widget(page, "figure.picture");
+  assert.deepEqual([address(page), (await state(page)).reading, errors], ["?scenario=mine/saga 2", false, []]);
+});
+
+test("neither a link nor the draft of another scenario replaces the one that is open", async (t) => {
+  const { page } = await open(t, { query: "scenario=raft/leader_crash" });
+  const titles = () => page.evaluate(() => netsplitPage.mine.there().map(({ name }) => name).sort());
+  const link = await page.evaluate(() => netsplitPage.text("netsplit_link"));
+  await drop(page, { files: [textFile("leader_crash.json", shop("Mine"))] });
+  await shows(page, "leader_crash");
+  await page.evaluate((text) => netsplitPage.edit("raft/leader_crash", text), shop("Draft"));
+  await page.locator("#editor").getByRole("button", { name: "Run" }).click();
+  assert.deepEqual(await titles(), ["Draft", "Mine"]);
+
+  const other = await page.evaluate(() => netsplitPage.text("netsplit_link"));
+  await page.evaluate(([first, second, texts]) => {
+    [second, first, second].forEach((fragment, i) => {
+      netsplitPage.call("netsplit_hash", fragment);
+      if (i !== 1) netsplitPage.give("link.json", texts[i]);
+    });
+  }, [link, other, [shop("One"), "", shop("Two")]]);
+  assert.deepEqual(await titles(), ["Draft", "Mine", "One", "Two"]);
+});
+
+test("a database that the browser has closed is opened again, and a browser that may erase it gets a file offered", async (t) => {
+  const { page, errors } = await open(t, { init: () => {
+    const { transaction } = IDBDatabase.prototype;
+    IDBDatabase.prototype.transaction = function (...what) { window.connection = this; return transaction.apply(this, what); };
+    Object.defineProperty(navigator, "vendor", { value: "Apple Computer, Inc." });
+    navigator.storage.persist = () => { window.askedToPersist = true; return Promise.resolve(false); };
+  } });
+  assert.equal(await page.evaluate(() => window.askedToPersist), undefined, "there is nothing to lose yet");
+  for (const title of ["One", "Two"]) {
+    await page.evaluate(([name, text]) => {
+      window.connection.close();
+      return netsplitPage.store.writeScenario({ id: name, name, text, changed: 1, removed: 0 });
+    }, [title, shop(title)]);
+  }
+  const texts = { "draft/One": "{ half", "lesson/raft/leader_crash": "1", sessions: "T1: begin" };
+  await page.evaluate((all) => Object.entries({ ...all, homework: "Anna" }).forEach(([name, text]) => netsplitPage.store.set(name, text)), texts);
+  await page.getByText("erases your work after seven days").waitFor();
+  const [saved] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: "Save all in one file" }).click()]);
+  const file = await readFile(await saved.path(), "utf8");
+  assert.deepEqual(JSON.parse(file).texts, texts);
+  await page.evaluate(() => localStorage.clear());
+  await page.reload();
+  await ready(page);
+  await manage(page);
+  assert.deepEqual((await names(page)).sort(), ["One", "Two"]);
+  await shelf(page).getByText("This browser may erase").waitFor();
+  await page.keyboard.press("Escape");
+  await drop(page, { files: [textFile("my-scenarios.json", file)] });
+  await page.getByText("All of these scenarios are here already").waitFor();
+  assert.deepEqual(await page.evaluate((all) => all.map((name) => netsplitPage.store.read(name)), Object.keys(texts)), Object.values(texts));
+  assert.deepEqual(errors, []);
+});
+
+test("a session script that was typed is not lost to the example", async (t) => {
+  const { page } = await open(t);
+  await page.evaluate(() => netsplitPage.openSessions(""));
+  await page.fill("#sessions-script", "T1: begin");
+  await page.getByRole("button", { name: "Load the example" }).click();
+  await page.fill("#sessions-script", "T2: begin");
+  assert.deepEqual(await page.evaluate(() => netsplitPage.store.copies().map(({ text }) => text)), ["T1: begin"]);
 });

@@ -2,50 +2,14 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { cp, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
-import { createHash } from "node:crypto";
+import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { setTimeout as pass } from "node:timers/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { browser, pageFolder, paintForNobody, pretendGraphicsCard, ready, root, screenshot, watchPolicy } from "./harness.mjs";
+import { browser, pageFolder, ready, root, screenshot, watchPolicy } from "./harness.mjs";
 import { click, pause, probe, state, until } from "./hands.mjs";
+import { kept, place, publishAnother, version } from "./hosted.mjs";
 import { serve } from "../../web/toolchain/serve.mjs";
-
-// A copy of the page that may be changed, on a server that may be stopped.
-async function place(t) {
-  const folder = await mkdtemp(join(tmpdir(), "netsplit-"));
-  t.after(() => rm(folder, { recursive: true }));
-  await cp(pageFolder, folder, { recursive: true });
-  const server = await serve(folder, 0, "/a/sub/folder/");
-  t.after(() => server.close());
-  const context = await (await browser()).newContext({ viewport: { width: 1280, height: 800 }, deviceScaleFactor: 0.5 });
-  t.after(() => context.close());
-  for (const script of [pretendGraphicsCard, paintForNobody]) await context.addInitScript(script);
-  await watchPolicy(t, context);
-  return { folder, server, context, base: `http://localhost:${server.port}/a/sub/folder/` };
-}
-
-// Another version: the same page with one more line in a file that it does not show, stamped as the build stamps it.
-async function publishAnother(folder) {
-  const sums = /const files = (\{.*?\});/s;
-  const worker = await readFile(join(folder, "sw.js"), "utf8");
-  const old = /const version = "(\w+)"/.exec(worker)[1];
-  const next = "fedcba987654";
-  const files = JSON.parse(sums.exec(worker)[1]);
-  for (const name of ["index.html", "course.html"]) {
-    const text = (await readFile(join(folder, name), "utf8")).replaceAll(old, next);
-    await writeFile(join(folder, name), text);
-    files[name] = createHash("sha256").update(text).digest("hex");
-  }
-  await writeFile(join(folder, "sw.js"), worker.replaceAll(old, next).replace(sums, () => `const files = ${JSON.stringify(files)};`));
-  return next;
-}
-
-const kept = (page) => page.evaluate(async () => {
-  const { active } = await navigator.serviceWorker.ready;
-  if (active.state !== "activated") await new Promise((done) => active.addEventListener("statechange", done));
-});
-const version = (page) => page.evaluate(() => document.querySelector("script[data-version]").dataset.version);
 
 test("the second visit works with the server gone, with a sweep and as an embed too", async (t) => {
   const { server, context, base } = await place(t);

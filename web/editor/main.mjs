@@ -8,50 +8,55 @@ import { openLessonEditor } from "./lesson/panel.mjs";
 let open = null;
 
 /**
- * host: the element that holds the editor. version: for addresses.
- * @type {(page: NetsplitPage, host: HTMLElement, options: { version: string }) => Promise<void>}
+ * host: the element that holds the editor.
+ * @type {(page: NetsplitPage, host: HTMLElement) => Promise<void>}
  */
-export async function edit(page, host, { version }) {
-  const answer = await fetch(`schema.json?v=${version}`);
-  if (!answer.ok) throw new Error("schema.json could not be loaded");
-  const schema = await answer.json();
+export async function edit(page, host) {
+  const schema = JSON.parse(await window.netsplitLoader.file("schema.json"));
   open?.close();
   if (!page.edited) return;
-  const { name, text } = page.edited; // It may have changed meanwhile.
-  const file = `${name.split("/").pop() || "scenario"}.json`;
+  const running = () => netsplitPage.probe("host").scenario;
+  // The reader may have opened another scenario since, which the text must not replace.
+  const isRunning = (/** @type {string} */ name) => running() === name || (page.openOwn?.isCalled(name) && page.openOwn.isCalled(running()));
   host.hidden = false;
   page.setBeside(true);
   open = openEditor(host, {
-    name: file, text, schema,
-    check: (/** @type {string} */ words) => page.text("netsplit_check", words),
-    run: (/** @type {string} */ words) => page.give(file, words),
-    write: (/** @type {string} */ words) => page.write(words),
+    ...page.edited, // It may have changed meanwhile.
+    schema,
+    check: (words) => page.text("netsplit_check", words),
+    run(name, words) {
+      let isOpened = false;
+      const give = () => { isOpened = page.give(page.fileName(name, words), words); };
+      if (isRunning(name)) give();
+      else page.arriving(give);
+      return isOpened ? running() : "";
+    },
+    write: (name, words) => Boolean(isRunning(name)) && page.write(words),
     undo: () => page.ask("undo"),
     redo: () => page.ask("redo"),
-    save: (/** @type {string} */ words) => page.download(file, "application/json", new TextEncoder().encode(words)),
-    trackDraft: (/** @type {() => void} */ changed) => page.store.track(`draft/${name}`, changed),
+    trackDraft: (name, changed) => page.store.track(`draft/${name}`, changed),
     closed: () => hide(page, host),
   });
   page.editor = open;
 }
 
-/** @type {(page: NetsplitPage, host: HTMLElement, options: { version: string }) => void} */
-export function editLesson(page, host, { version }) {
+/** @type {(page: NetsplitPage, host: HTMLElement) => void} */
+export function editLesson(page, host) {
   open?.close();
   host.hidden = false;
   page.setBeside(true);
-  open = page.editor = openLessonEditor(host, version, () => hide(page, host));
+  open = page.editor = openLessonEditor(host, () => hide(page, host));
 }
 
-/** @type {(page: NetsplitPage, host: HTMLElement, options: { version: string }) => void} */
-export function editCode(page, host, { version }) {
+/** @type {(page: NetsplitPage, host: HTMLElement) => void} */
+export function editCode(page, host) {
   const scenario = scenarioToEdit();
   if (!scenario || open instanceof CodeEditor) return;
   open?.close();
   host.hidden = false;
   document.body.classList.add("coding");
   page.setBeside(true);
-  open = page.editor = new CodeEditor(host, scenario, version, () => hide(page, host));
+  open = page.editor = new CodeEditor(host, scenario, () => hide(page, host));
 }
 
 /** @type {(page: NetsplitPage, host: HTMLElement) => void} */

@@ -80,11 +80,11 @@ export function stretchOf(tree, text, pointer) {
 export function placeComplaint(tree, text, complaint) {
   const colon = complaint.indexOf(": ");
   const message = colon < 0 ? complaint : complaint.slice(colon + 2);
-  const spot = /at line (\d+), column (\d+)/.exec(message);
+  const spot = /at line (\d+), column (\d+)/.exec(message) ?? /^line (\d+)/.exec(complaint);
   if (!spot) return { ...stretchOf(tree, text, colon < 0 ? "" : complaint.slice(0, colon)), message };
   const lines = text.split("\n");
   const row = Math.min(Number(spot[1]), lines.length) - 1;
-  const from = lines.slice(0, row).reduce((sum, line) => sum + line.length + 1, 0) + Math.min(Number(spot[2]) - 1, lines[row].length);
+  const from = lines.slice(0, row).reduce((sum, line) => sum + line.length + 1, 0) + Math.min(spot[2] ? Number(spot[2]) - 1 : Math.max(0, lines[row].search(/\S/)), lines[row].length);
   const start = Math.max(0, Math.min(from, text.length - 1));
-  return { from: start, to: Math.min(start + 1, text.length), message };
+  return { from: start, to: Math.min(start + (spot[2] ? 1 : Math.max(1, lines[row].trim().length)), text.length), message };
 }

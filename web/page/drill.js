@@ -19,8 +19,9 @@
   const close = make("button", { id: "drill-close", type: "button" }, tr("Close"));
   const details = make("div", { id: "drill-details", hidden: true, tabIndex: 0, ariaLabel: tr("Findings") });
   details.setAttribute("role", "region");
+  const title = make("h2", {}, tr("Drill"));
   const panel = make("aside", { id: "drill", hidden: true, ariaLabel: tr("Drill") },
-    make("header", {}, make("h2", {}, tr("Drill")), summary, progress, cluster, toggle, cancel, close), details);
+    make("header", {}, title, summary, progress, cluster, toggle, cancel, close), details);
   document.body.append(panel);
 
   /** @type {DrillFile[]} */
@@ -31,12 +32,19 @@
   let shown = null;
   let waiting = 0;
   let reopens = false;
+  let drilledText = ""; // Of the scenario that the files became.
   /** What the user has said in the page, and the text of the file that they have loaded. */
   const said = { kinds: new Map(), accepted: new Set(), file: "" };
   /** @type {Element[]} */
   let covered = [];
 
   const manifests = () => files.filter(({ group }) => group === "application");
+
+  // The drill is of the files. What is changed in the page afterwards, or opened there, is not part of it.
+  function showSubject() {
+    title.textContent = netsplitPage.probe("text") === drilledText ? tr("Drill") : tr("Drill of your files, without later edits");
+  }
+  netsplitPage.store.listen(({ is }) => is === "scenarios" && !panel.hidden && showSubject());
 
   function resize() {
     document.body.classList.toggle("drilled", !panel.hidden);
@@ -153,7 +161,7 @@
     }
 
     workers = Array.from({ length: netsplitPage.workers() }, () => {
-      const hired = { worker: new Worker(`netsplit-worker.js?v=${version}`), busy: false, told: 0 };
+      const hired = { worker: window.netsplitLoader.worker(), busy: false, told: 0 };
       hired.worker.onmessage = ({ data }) => {
         if (!workers.includes(hired)) return;
         if (data.failed) return fail(data.failed);
@@ -169,7 +177,7 @@
         event.preventDefault();
         if (workers.includes(hired)) fail(event.message ? netsplitPage.reasonOf(event) : tr("the program for it could not be loaded"));
       };
-      hired.worker.postMessage({ drill: { files: [...files, { name: risksFile, text: risksText() }] }, script: `netsplit.js?v=${version}`, program });
+      hired.worker.postMessage({ drill: { files: [...files, { name: risksFile, text: risksText() }] }, program });
       return hired;
     });
     handOut();
@@ -193,6 +201,8 @@
     if (all.every((file) => file.group === "*")) return;
     const isNew = !files.length;
     files = all;
+    drilledText = netsplitPage.probe("text");
+    showSubject();
     details.replaceChildren();
     await restart();
     panel.hidden = !files.length;

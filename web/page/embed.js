@@ -159,7 +159,8 @@
   }
 
   netsplitPage.drawn = look;
-  tell("ready", { version, state: publicState(read()) });
+  const first = read();
+  tell("ready", { version, state: publicState(first), ...first.scenario === "empty" && { error: first.notice } });
   look();
   window.netsplitEarly?.forEach(receive);
   window.netsplitEarly = null;

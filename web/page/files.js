@@ -23,7 +23,7 @@
     netsplitPage.drilling ??= netsplitPage.load("drill-report.js").then(() => netsplitPage.load("drill.js"));
     netsplitPage.drilling.then(() => netsplitPage.beginDrill?.(files), (error) => {
       netsplitPage.drilling = undefined;
-      call("netsplit_refused", tr("The drill"), trf("could not be loaded ({}); check the connection", error.message));
+      netsplitPage.tellNotLoaded(tr("The drill"), error);
     });
   }
 

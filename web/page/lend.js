@@ -16,22 +16,29 @@
       const request = new XMLHttpRequest();
       request.open("GET", `aws-actions.json?v=${version}`, false);
       request.send();
-      window.netsplitAwsActions = JSON.parse(request.responseText);
+      if (request.status !== 200) throw new Error(request.statusText);
+      window.netsplitAwsActions = JSON.parse(window.netsplitLoader.checked("aws-actions.json", request.responseText));
     } catch {
       awsFailedAt = performance.now();
     }
   }
 
+  /** @type {(what: string, error: Error) => void} */
+  function tellNotLoaded(what, error) {
+    call("netsplit_refused", what, window.netsplitLoader.isOutdated() ? error.message : trf("could not be loaded ({}); check the connection", error.message));
+  }
+
   function openEditor(/** @type {"edit" | "editLesson" | "editCode"} */ which) {
     if (window.parent !== window || location.protocol === "file:") return false;
     netsplitPage.withWorkbench(() => import(`./editor.js?v=${version}`)
-      .then((editors) => editors[which](netsplitPage, document.getElementById("editor"), { version }))
-      .catch((error) => call("netsplit_refused", tr("The editor"), trf("could not be loaded ({}); check the connection", error.message))));
+      .then((editors) => editors[which](netsplitPage, document.getElementById("editor")))
+      .catch((error) => tellNotLoaded(tr("The editor"), error)));
     return true;
   }
 
   /** @type {Lent} */
   const lent = {
+    tellNotLoaded,
     awsLists(service) {
       if (!window.netsplitAwsActions) loadAwsActions();
       return window.netsplitAwsActions?.[service] ?? "";
@@ -76,7 +83,7 @@
     openSessions(script) {
       const loaded = netsplitPage.showSessions ? Promise.resolve() : netsplitPage.load("sessions.js");
       loaded.then(() => netsplitPage.showSessions?.(script))
-        .catch((error) => call("netsplit_refused", tr("SQL sessions"), trf("could not be loaded ({}); check the connection", error.message)));
+        .catch((error) => tellNotLoaded(tr("SQL sessions"), error));
     },
     // The system that is drawn has another text.
     followText(name, text) {
@@ -101,6 +108,10 @@
       chooser.value = "";
       chooser.click();
     },
+    // JSON begins with a bracket or with a comment.
+    isYaml: (text) => /^\s*[^\s{[/]/.test(text),
+    fileName: (name, text) => `${name.split("/").pop() || "scenario"}.${netsplitPage.isYaml(text) ? "yaml" : "json"}`,
+    saveScenario: (name, text) => netsplitPage.download(netsplitPage.fileName(name, text), `application/${netsplitPage.isYaml(text) ? "yaml" : "json"}`, encoder.encode(text)),
     // bytes may be a view of the program's memory: it is copied here.
     download(name, mime, bytes) {
       const address = URL.createObjectURL(new Blob([bytes.slice()], { type: mime }));

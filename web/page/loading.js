@@ -47,6 +47,59 @@
     return isFigureOrLesson && location.hash.startsWith("#v1.") ? smallest ?? "player" : "netsplit";
   }
 
+  // ---- one version ----
+
+  // The host may have got another version since this tab came, and ignores "?v=". page.py says how each file shows its version.
+  const otherVersion = "Netsplit was updated on its server. Reload this page";
+  const checksums = "@CHECKSUMS@";
+  let isOutdated = false;
+
+  // Before the first frame, a reload loses nothing. It is tried once, since a host may have half of each version.
+  function noteOtherVersion() {
+    isOutdated = true;
+    if (root.dataset.ready) return void dispatchEvent(new Event("netsplit-outdated"));
+    const tell = () => document.getElementById("loading-text")?.replaceChildren(`${otherVersion}.`);
+    tell();
+    addEventListener("DOMContentLoaded", tell);
+    try {
+      if (sessionStorage.getItem("netsplit/outdated") === version) return;
+      sessionStorage.setItem("netsplit/outdated", String(version));
+      location.reload();
+    } catch { /* The reader has been told. */ }
+  }
+
+  // While web/play builds, the player's tab is meant to go on with the site that follows, which has the same sources.
+  function expectOwn(/** @type {boolean} */ isOwn) {
+    if (isOwn || isBuilding) return;
+    noteOtherVersion();
+    document.currentScript?.setAttribute("data-refused", "");
+    throw new Error(otherVersion);
+  }
+  window.netsplitExpectVersion = (found) => expectOwn(found === version);
+  window.netsplitExpectVersion("@VERSION@");
+
+  /** @type {Loader["checked"]} */
+  function checked(path, text) {
+    let crc = -1;
+    for (const byte of new TextEncoder().encode(path + text)) {
+      crc ^= byte;
+      for (let bit = 0; bit < 8; bit++) crc = (crc >>> 1) ^ (crc & 1 ? 0xedb88320 : 0);
+    }
+    expectOwn(checksums.includes((~crc >>> 0).toString(16).padStart(8, "0")));
+    return text;
+  }
+
+  /** @type {Loader["worker"]} */
+  function worker() {
+    const made = new Worker(isBuilding ? "netsplit-worker.js" : `netsplit-worker.js?v=${version}`);
+    made.addEventListener("message", (event) => {
+      if (!event.data.outdated) return;
+      event.stopImmediatePropagation(); // Its failure follows.
+      noteOtherVersion();
+    });
+    return made;
+  }
+
   // ---- scenarios ----
 
   /** @type {Map<string, Promise<string>>} */
@@ -57,7 +110,7 @@
     const text = files.get(path) ?? fetch(`${path}?v=${version}`).then((response) => {
       if (!response.ok) throw new Error(`${path}: status ${response.status}`);
       return response.text();
-    });
+    }).then((arrived) => checked(path, arrived));
     files.set(path, text);
     text.catch(() => files.delete(path));
     return text;
@@ -71,7 +124,8 @@
 
   /** @type {Loader["script"]} */
   const script = (address, inOrder = false) => new Promise((done, failed) => {
-    const element = Object.assign(document.createElement("script"), { src: address, async: !inOrder, onload: done });
+    const element = Object.assign(document.createElement("script"), { src: address, async: !inOrder });
+    element.onload = () => (element.hasAttribute("data-refused") ? failed(new Error(otherVersion)) : done(null));
     element.onerror = () => {
       element.remove();
       failed(new Error(`${address} could not be loaded`));
@@ -98,8 +152,10 @@
     if (!response.ok) throw new Error(`${program}.wasm: status ${response.status}`);
     showProgress(program, response.clone()).catch(() => {}); // The compiler meets the same error and reports it.
     // Streaming needs the media type, which some servers do not know.
-    if (response.headers.get("Content-Type") === "application/wasm") return WebAssembly.compileStreaming(response);
-    return WebAssembly.compile(await response.arrayBuffer());
+    const module = await (response.headers.get("Content-Type") === "application/wasm" ? WebAssembly.compileStreaming(response)
+      : WebAssembly.compile(await response.arrayBuffer()));
+    for (const stamp of WebAssembly.Module.customSections(module, "netsplit-version")) expectOwn(new TextDecoder().decode(stamp) === version);
+    return module;
   }
 
   // A page that was opened as a file may load only scripts, so the zip holds the workbench as one, in base64.
@@ -211,5 +267,6 @@
     return module;
   });
   firstModule.catch(() => {}); // page.js reports it.
-  window.netsplitLoader = { wanted, first, firstModule, isBuilding, canOpen, filesOf, filesOfAddress, file, script, compile, load };
+  window.netsplitLoader = { wanted, first, firstModule, isBuilding, canOpen, filesOf, filesOfAddress, file, checked, script, worker, compile, load,
+    isOutdated: () => isOutdated };
 })();

@@ -5,7 +5,8 @@
 // All of them in one file, which can be dropped on the page again:
 //   { "netsplit": "scenarios", "version": 1, "scenarios": [{ "id", "name", "text", "changed" }] }
 // If code was written in its editor, the file also has "code": what the store holds under "code/", by key.
-// "code_version" is the version of that code, and 1 if it is missing.
+// "code_version" is the version of that code, and 1 if it is missing. "texts" has drafts, scripts, faults and progress, by their names
+// in the store, and "faults_version" the version of those faults.
 "use strict";
 
 (() => {
@@ -15,38 +16,14 @@
 
   // ---- names ----
 
-  /** @type {(text: string) => string} */
-  const titleOf = (text) => {
-    try {
-      const { title } = JSON.parse(text);
-      return typeof title === "string" ? title.trim() : "";
-    } catch {
-      return ""; // A scenario may have comments, or be YAML.
-    }
-  };
-  // The same text with another title, where it is plain JSON; all else in it stays as it was written.
-  /** @type {(text: string, title: string) => string} */
-  function withTitle(text, title) {
-    const quoted = JSON.stringify(title);
-    const before = titleOf(text);
-    if (before === title) return text;
-    if (!before) {
-      const begun = text.replace("{", () => `{\n  "title": ${quoted},`);
-      return titleOf(begun) === title ? begun : text;
-    }
-    for (const { 0: field, index } of text.matchAll(/"title"\s*:\s*"(?:[^"\\]|\\.)*"/g)) {
-      const changed = `${text.slice(0, index)}"title": ${quoted}${text.slice(index + field.length)}`;
-      if (titleOf(changed) === title) return changed; // Steps of lessons have titles, too.
-    }
-    return text;
-  }
+  const titleOf = (/** @type {string} */ text) => netsplitPage.text("netsplit_title", text).trim();
 
   // ---- what is done with them ----
 
   const now = () => Date.now();
   const there = () => store.scenarios().filter((one) => !one.removed).sort((a, b) => b.changed - a.changed);
   const encode = (/** @type {string} */ text) => new TextEncoder().encode(text);
-  const save = (/** @type {OwnScenario} */ { id, text }) => netsplitPage.download(`${id}.json`, "application/json", encode(text));
+  const save = (/** @type {OwnScenario} */ { id, text }) => netsplitPage.saveScenario(id, text);
 
   /** @type {Mine["add"]} */
   function add(name, text) {
@@ -59,9 +36,27 @@
 
   // A copy keeps its name until it gets another title.
   /** @type {Mine["withText"]} */
-  const withText = (one, text) => ({ ...one, name: (titleOf(text) !== titleOf(one.text) && titleOf(text)) || one.name, text, changed: now() });
+  function withText(one, text) {
+    const title = titleOf(text);
+    return { ...one, name: title && title !== one.name && title !== titleOf(one.text) ? title : one.name, text, changed: now() };
+  }
 
   const writtenCode = () => store.list("code/").map(({ name, text }) => [name.slice("code/".length), text]);
+
+  // Homework is left out: it has a file of its own, and a student's name.
+  const isExported = (/** @type {string} */ name) => /^(draft|lesson_draft|faults|figure|lesson)\/|^sessions$/.test(name);
+  const otherTexts = () => store.list("").filter(({ name }) => isExported(name)).map(({ name, text }) => [name, text]);
+
+  /** What this browser has already stays. `places` has the scenarios that got another id here.
+   * @type {(texts: Record<string, unknown>, places: Map<string, string>) => void} */
+  function takeTexts(texts, places) {
+    for (const [saved, text] of Object.entries(texts).filter(([name, value]) => isExported(name) && typeof value === "string")) {
+      const name = saved.replace(/^(\w+\/(?:mine\/)?)(.*)/s, (_, kind, id) => kind + (places.get(id) ?? id));
+      const own = store.read(name);
+      if (!own) store.replace(name, String(text), "");
+      else if (own !== text && store.kindOf(name)) store.keepCopy(name, String(text));
+    }
+  }
 
   // Code that this browser already has for an exercise stays. Returns what became of it, in words.
   function takeCode(/** @type {Record<string, unknown>} */ code) {
@@ -80,14 +75,14 @@
     if (!/^\s*\{\s*"netsplit"\s*:\s*"scenarios"/.test(text)) return false;
     /** @type {OwnScenario[]} */
     let scenarios;
-    let code;
+    let code, texts;
     try {
       const file = JSON.parse(text);
-      if (file.version > version || file.code_version > store.formats.code) {
+      if (file.version > version || file.code_version > store.formats.code || file.faults_version > store.formats.faults) {
         tell(tr("A newer Netsplit saved this file, so nothing was taken from it. Reload the page to update it."));
         return true;
       }
-      ({ scenarios, code } = file);
+      ({ scenarios, code, texts } = file);
       scenarios = scenarios.filter((one) => typeof one?.text === "string" && typeof one.id === "string");
     } catch (error) {
       call("netsplit_refused", tr("This file of scenarios"), /** @type {Error} */ (error).message);
@@ -95,8 +90,13 @@
     }
     const before = new Set(there().map((one) => one.text));
     const fresh = scenarios.filter((one) => !before.has(one.text));
-    for (const one of fresh)
-      store.writeScenario({ id: store.freeId(one.id), name: String(one.name || one.id), text: one.text, changed: Number(one.changed) || now(), removed: 0 });
+    const places = new Map(scenarios.map((one) => [one.id, there().find(({ text: own }) => own === one.text)?.id ?? one.id]));
+    for (const one of fresh) {
+      const id = store.freeId(one.id);
+      places.set(one.id, id);
+      store.writeScenario({ id, name: String(one.name || one.id), text: one.text, changed: Number(one.changed) || now(), removed: 0 });
+    }
+    takeTexts(texts ?? {}, places);
     tell((fresh.length ? trf("{} scenarios were added.", fresh.length) : tr("All of these scenarios are here already.")) + takeCode(code ?? {}),
       [tr("My scenarios"), () => netsplitPage.manageOwn()]);
     return true;
@@ -105,12 +105,13 @@
   async function emptyBin() {
     for (const one of store.scenarios().filter(({ removed }) => removed && removed < now() - binned)) {
       await store.eraseScenario(one);
-      if (!store.scenario(one.id)) store.set(`faults/mine/${one.id}`, "");
+      if (!store.scenario(one.id)) for (const kind of ["faults", "figure"]) store.set(`${kind}/mine/${one.id}`, "");
     }
   }
 
   netsplitPage.mine = {
-    add, withText, takeAll, save, there, writtenCode,
+    add, withText, takeAll, save, there,
+    hasWork: () => there().length + writtenCode().length + otherTexts().length > 0,
     // What the program reads; see web/base/own_scenarios.h.
     kept(place) {
       if (place === "mine/") return "yes";
@@ -118,14 +119,16 @@
       if (place === "mine") return there().map(({ id, name }) => `${plain(id)}\t${plain(name)}\n`).join("");
       return store.scenario(place.slice("mine/".length))?.text ?? "";
     },
-    rename: (one, name) => store.writeScenario({ ...one, name, text: withTitle(one.text, name), changed: now() }, one),
+    rename: (one, name) => store.writeScenario({ ...one, name, text: netsplitPage.text("netsplit_with_title", one.text, name), changed: now() }, one),
     remove: (one) => store.writeScenario({ ...one, removed: now() }, one),
     putBack: (one) => store.writeScenario({ ...one, removed: 0 }, one),
     removed: () => store.scenarios().filter((one) => one.removed).sort((a, b) => b.removed - a.removed),
     saveAll() {
       const scenarios = there().map(({ id, name, text, changed }) => ({ id, name, text, changed }));
       const code = writtenCode().length > 0 ? Object.fromEntries(writtenCode()) : undefined;
-      const file = JSON.stringify({ netsplit: "scenarios", version, scenarios, code, code_version: code && store.storedVersion("code") }, null, 1);
+      const texts = otherTexts().length > 0 ? Object.fromEntries(otherTexts()) : undefined;
+      const file = JSON.stringify({ netsplit: "scenarios", version, scenarios, code, code_version: code && store.storedVersion("code"),
+        texts, faults_version: texts && store.storedVersion("faults") }, null, 1);
       netsplitPage.download("my-scenarios.json", "application/json", encode(file));
     },
     // The list with names and buttons; shelf.js makes it.

@@ -1,5 +1,5 @@
-// A worker with its own instance of the workbench. Its first message has `script`, the address of netsplit.js, and `program`: the
-// module that the page has compiled, or the address of netsplit.wasm.
+// A worker with its own instance of the workbench. Its first message has `program`: the module that the page has compiled, or the
+// address of netsplit.wasm. It may have `script`, the address of netsplit.js, if that is not beside this file.
 //
 // For a sweep it is told { header, from }, and answers with { lines, done } about ten times a second, or with { failed }; once done, it
 // may be told the next share. The page ends it by terminating it, so every message holds whole lines.
@@ -12,6 +12,15 @@
 //
 // The npm package asks for one run instead: { run: [what, seed, until, mutation, settings] }, and hears { report } or { failed }.
 "use strict";
+
+// Each script checks its version against the page's, which is in this worker's address. The npm package has only one.
+/** @type {typeof netsplitExpectVersion} */
+globalThis.netsplitExpectVersion = (found) => {
+  if (found === (new URLSearchParams(location.search).get("v") ?? found)) return;
+  postMessage({ outdated: true });
+  throw new Error("Netsplit was updated on its server. Reload this page");
+};
+globalThis.netsplitExpectVersion("@VERSION@");
 
 const everyMilliseconds = 100;
 /** @type {Promise<Program> | null} */
@@ -108,7 +117,7 @@ function begin(program, task) {
 }
 
 addEventListener("message", ({ data }) => {
-  starting ??= start(data.script, data.program);
+  starting ??= start(data.script ?? `netsplit.js${location.search}`, data.program);
   // Outside the promise, so that a trap reaches the page as the worker's `error` event.
   starting.then((program) => setTimeout(() => begin(program, data)), fail);
 });

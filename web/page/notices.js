@@ -3,6 +3,7 @@
 
 (() => {
   const { store, tr, trf } = netsplitPage;
+  const week = 7 * 24 * 3600 * 1000; // Milliseconds.
 
   /** @type {typeof netsplitPage.tell} */
   function tell(text, ...buttons) {
@@ -59,6 +60,13 @@
       case "textFailed":
         if (event.full) tell(trf("The browser's storage is full, so {} will be lost when this page is closed.", describe(event.name)), shelf);
         else tell(trf("This browser's storage is turned off, so {} will be lost when this page is closed.", describe(event.name)));
+        break;
+      case "erasable":
+        // Other browsers erase only when the disk is full, which the list of one's own scenarios says.
+        if (!navigator.vendor.startsWith("Apple") || Date.now() - Number(store.read("export offered")) < week) break;
+        store.set("export offered", String(Date.now()));
+        tell(tr("This browser erases your work after seven days without a visit. To be safe, save it in a file."),
+          [tr("Save all in one file"), () => netsplitPage.mine?.saveAll()]);
         break;
       case "newer":
         tell(event.kind === "code"

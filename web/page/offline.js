@@ -3,39 +3,31 @@
 "use strict";
 
 (() => {
-  /** @type {ById} */
-  const byId = (id) => document.getElementById(id);
+  const { version } = document.querySelector("script[data-version]").dataset;
+  const cacheName = `netsplit ${new URL(".", location.href).pathname} ${version}`;
   let agreed = false;
 
   // A worker takes over once the other has nothing left to do, and that can last: a browser may keep an answer open that
   // nobody reads. Without what it kept, the old one hands out what the server has, which is the new version.
-  /** @type {(registration: ServiceWorkerRegistration) => Promise<void>} */
-  async function goWithout(registration) {
-    const { version } = document.querySelector("script[data-version]").dataset;
-    if (navigator.onLine) await caches.delete(`netsplit ${new URL(registration.scope).pathname} ${version}`);
+  async function goWithout() {
+    if (navigator.onLine) await caches.delete(cacheName);
     location.reload();
   }
 
-  /** @type {(worker: ServiceWorker, registration: ServiceWorkerRegistration) => void} */
-  function offer(worker, registration) {
-    byId("update").hidden = false;
-    byId("update-later").onclick = () => { byId("update").hidden = true; };
-    byId("update-now").onclick = () => {
+  function offer(/** @type {ServiceWorker} */ worker) {
+    netsplitPage.update = () => {
       agreed = true;
-      // The run on the screen goes along, as a link.
-      const link = netsplitPage.text("netsplit_link");
-      if (link) netsplitPage.setHash(link);
-      byId("update-now").disabled = true;
       worker.postMessage("take over");
-      setTimeout(() => goWithout(registration), 2000);
+      setTimeout(goWithout, 2000);
     };
+    netsplitPage.offerUpdate(netsplitPage.update);
   }
 
   // The requests for these files are synchronous, and such a request does not reach the service worker.
   async function takeKeptFiles() {
-    const kept = await caches.match("aws-actions.json");
+    const kept = await caches.match("aws-actions.json", { cacheName });
     window.netsplitAwsActions ??= await kept?.json();
-    const stripper = await caches.match("strip-types.js");
+    const stripper = await caches.match("strip-types.js", { cacheName });
     window.netsplitTypeStripper ??= await stripper?.text();
   }
 
@@ -59,11 +51,12 @@
     workers.addEventListener("controllerchange", () => { if (agreed) location.reload(); });
     const registration = await workers.register("sw.js", { updateViaCache: "none" });
     const watch = (/** @type {ServiceWorker | null} */ worker) => worker?.addEventListener("statechange", () => {
-      if (worker.state === "installed" && workers.controller) offer(worker, registration);
+      if (worker.state === "installed" && workers.controller) offer(worker);
     });
+    workers.controller?.postMessage("drop unused");
     watch(registration.installing);
     registration.addEventListener("updatefound", () => watch(registration.installing));
-    if (registration.waiting && workers.controller) offer(registration.waiting, registration);
+    if (registration.waiting && workers.controller) offer(registration.waiting);
     // By itself a browser looks for a new version when the worker has come to rest, which it need not.
     if (workers.controller) await registration.update().catch(() => {});
   }

@@ -56,6 +56,13 @@
     if (isFollowing || text === open.version.text) return open.version.id;
     const latest = store.scenario(open.version.id);
     if (!latest || latest.removed) return show(mine.add(name, text));
+    // A challenge, or a lesson's setting, makes JSON of it. The author's YAML stays beside that.
+    if (netsplitPage.isYaml(latest.text) && !netsplitPage.isYaml(text)) {
+      const { names } = open;
+      const id = show(mine.add(name, text));
+      open.names = names.add(id);
+      return id;
+    }
     const base = latest.text === open.version.text ? latest : open.version;
     open.version = mine.withText(base, text);
     store.writeScenario(open.version, base);
@@ -119,6 +126,7 @@
 
   netsplitPage.openOwn = {
     keep, close, follow,
+    expectNew() { isNewSystem = true; },
     version: () => open && { id: open.version.id, changed: open.version.changed, faults: open.lacksFaults ? null : open.faults.base },
     opened(id) {
       const stored = store.scenario(id);
@@ -136,7 +144,7 @@
     },
     keepFaults(name, link) {
       if (!open || ![...open.names].some((id) => faultsOf(id) === name)) return false;
-      if (changesAtOpening !== null && changesAtOpening !== changes()) open.lacksFaults = !open.faults.write(link);
+      if (!isNewSystem && changesAtOpening !== null && changesAtOpening !== changes()) open.lacksFaults = !open.faults.write(link);
       return true;
     },
   };

@@ -9,6 +9,7 @@
 //   netsplit_hash(text)                  the address's fragment changed (without the #)
 //   netsplit_paste(text)                 text was pasted
 //   netsplit_check(text)                 what is wrong with a scenario's text, in a line; empty when nothing is
+//   netsplit_title(text), netsplit_with_title(text, title)  a scenario's title; its text with another one
 //   netsplit_sessions(script, products, levels)  the answers to a session script, as JSON
 //   netsplit_drill_group(text)           what this file is to a drill; empty when it starts no drill
 //   netsplit_write(text)                 a text was typed that can run; 1 when that is the system that is drawn
@@ -64,6 +65,7 @@
     const language = new URLSearchParams(location.search).get("lang") ?? "en";
     if (language === "en" || !/^[a-z]{2,3}(-[A-Z]{2})?$/.test(language) || location.protocol === "file:") return;
     try {
+      // A host adds its own, and they fit every version.
       const answer = await fetch(`words/${language}.json?v=${version}`);
       netsplitPage.words = await answer.text();
       words = JSON.parse(netsplitPage.words);
@@ -226,6 +228,19 @@
     call("netsplit_anew", reason, back ? 1 : 0);
   }
 
+  /** @type {NetsplitPage["offerUpdate"]} */
+  function offerUpdate(update) {
+    byId("update").hidden = false;
+    byId("update-later").onclick = () => { byId("update").hidden = true; };
+    byId("update-now").onclick = () => {
+      // The run on the screen goes along, as a link.
+      const link = netsplitPage.text("netsplit_link");
+      if (link) netsplitPage.setHash(link);
+      byId("update-now").disabled = true;
+      update();
+    };
+  }
+
   // ---- what the program may ask for ----
 
   /** @type {Omit<NetsplitPage, keyof Lent | keyof Shown | keyof Switching | "store">} */
@@ -255,7 +270,8 @@
     // What the program remembers until the next visit. The scenario that is open, one's own and their faults have places of their
     // own (web/base/own_scenarios.h). The program merges all else itself, so it must read what is stored now.
     keep(name, text) {
-      if (/^(place$|mine\/)/.test(name)) netsplitPage.step?.(name, text);
+      if (name === "place/new") netsplitPage.openOwn?.expectNew();
+      else if (/^(place$|mine\/)/.test(name)) netsplitPage.step?.(name, text);
       else if (name.startsWith("code/")) netsplitPage.store.replace(name, text, netsplitPage.store.read(name)); // An open editor follows.
       else if (!netsplitPage.openOwn?.keepFaults(name, text)) netsplitPage.store.set(name, text);
     },
@@ -309,6 +325,7 @@
     run: "", // A link to the run that is open, without its #.
     edited: null, // What the editor has, or will open with.
     editor: null, // The one that is open.
+    offerUpdate,
     reasonOf,
     beginAnew,
     // Leaves one processor to the picture where there are more than two. A page that was opened as a file may have no workers.
@@ -378,8 +395,8 @@
   // ---- start ----
 
   function load(/** @type {string} */ address, inOrder = false) {
-    return loader.script(address, inOrder).catch(() => {
-      throw new Error(trf("{} could not be loaded", address));
+    return loader.script(address, inOrder).catch((error) => {
+      throw loader.isOutdated() ? error : new Error(trf("{} could not be loaded", address));
     });
   }
 
@@ -468,6 +485,7 @@
       (WebAssembly.Exception && event.error instanceof WebAssembly.Exception);
     if (fatal) beginAnew(reasonOf(event.error));
   });
+  addEventListener("netsplit-outdated", () => offerUpdate(netsplitPage.update ?? (() => location.reload())));
   byId("skip").addEventListener("click", (event) => {
     event.preventDefault(); // The fragment is for links to runs.
     byId("mirror").focus();

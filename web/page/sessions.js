@@ -3,8 +3,9 @@
 
 (() => {
   const { tr, trf } = netsplitPage;
+  const { version } = document.querySelector("script[data-version]").dataset;
   const pause = 400; // Milliseconds without typing, after which the script is played.
-  document.head.append(Object.assign(document.createElement("link"), { rel: "stylesheet", href: "sessions.css" }));
+  document.head.append(Object.assign(document.createElement("link"), { rel: "stylesheet", href: `sessions.css?v=${version}` }));
 
   /** @type {Make} */
   const make = (tag, properties = {}, ...children) => {
@@ -105,6 +106,13 @@
     if (dialog.open) play();
   });
 
+  // A script that was typed is not lost to the example, or to a file.
+  function replaceScript(/** @type {string} */ text) {
+    const typed = stored.latest();
+    if (typed && typed === stored.base && typed !== text && typed !== offered.example) netsplitPage.store.keepCopy("sessions", typed);
+    script.value = text;
+  }
+
   let timer = 0;
   dialog.addEventListener("input", (event) => {
     if (event.target === script) {
@@ -120,7 +128,7 @@
   back.addEventListener("click", () => answers.scrollBy(columnPlaces().filter((place) => place.distance < -1).pop()?.distance ?? 0, 0));
   forward.addEventListener("click", () => answers.scrollBy(columnPlaces().find((place) => place.distance > 1)?.distance ?? answers.clientWidth / 2, 0));
   example.addEventListener("click", () => {
-    script.value = offered.example;
+    replaceScript(offered.example);
     play();
   });
   close.addEventListener("click", () => dialog.close());
@@ -129,7 +137,7 @@
   script.addEventListener("paste", (event) => event.stopPropagation());
 
   netsplitPage.showSessions = (text) => {
-    script.value = text || script.value || stored.latest() || offered.example;
+    replaceScript(text || script.value || stored.latest() || offered.example);
     if (script.value === stored.latest()) stored.take();
     play();
     if (!dialog.open) dialog.showModal();

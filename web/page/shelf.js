@@ -3,7 +3,8 @@
 
 (() => {
   const { call, tr, trf, mine, store } = netsplitPage;
-  const sheet = Object.assign(document.createElement("link"), { rel: "stylesheet", href: "shelf.css" });
+  const { version } = document.querySelector("script[data-version]").dataset;
+  const sheet = Object.assign(document.createElement("link"), { rel: "stylesheet", href: `shelf.css?v=${version}` });
   document.head.append(sheet);
 
   /** @type {Make} */
@@ -24,9 +25,12 @@
   dialog.setAttribute("aria-labelledby", "shelf-title");
   document.body.append(dialog);
 
+  const erasable = make("p", { hidden: true,
+    textContent: tr("This browser may erase what is listed here: Safari after seven days without a visit, and others when the disk is full. To be safe, save it in a file.") });
+
   function open(/** @type {string} */ place) {
     dialog.close();
-    call("netsplit_named", place);
+    if (call("netsplit_named", place) && store.read(`figure/${place}`)) call("netsplit_learn", "figure.open", "");
   }
 
   /** @type {(name: HTMLElement, words: string, ...buttons: HTMLButtonElement[]) => HTMLLIElement} */
@@ -101,11 +105,11 @@
     const nothing = tr("Scenarios that you write, drop or change are kept in this browser and listed here.");
     const saveAll = button(tr("Save all in one file"), () => mine.saveAll());
     const foot = make("footer", {}, saveAll, button(tr("Open a file …"), () => { dialog.close(); netsplitPage.openFile(); }));
-    saveAll.disabled = !all.length && !mine.writtenCode().length;
+    saveAll.disabled = !mine.hasWork();
     dialog.replaceChildren(head, all.length ? make("ul", {}, ...all.map(row)) : make("p", { textContent: nothing }),
       ...part(tr("Drafts that were never run"), store.list("draft/").map(draft)),
       ...part(tr("Other versions of your work"), store.copies().reverse().map(copyRow)),
-      ...part(tr("Removed in the last 30 days"), mine.removed().map(removed)), foot, ...dialog.querySelectorAll("#told"));
+      ...part(tr("Removed in the last 30 days"), mine.removed().map(removed)), erasable, foot, ...dialog.querySelectorAll("#told"));
     shown = listed();
   }
 
@@ -123,6 +127,7 @@
   });
   dialog.addEventListener("click", (event) => { if (event.target === dialog) dialog.close(); });
   netsplitPage.showShelf = () => {
+    store.isPersistent().then((isPersistent) => { erasable.hidden = isPersistent || !mine.hasWork(); });
     draw();
     dialog.showModal();
   };

@@ -20,6 +20,19 @@
   const isFull = (/** @type {unknown} */ error) => /** @type {Error | null} */ (error)?.name === "QuotaExceededError";
   const uniqueTag = () => `${Date.now()}-${Math.random().toString(36).slice(2, 8)}`;
 
+  // ---- persistence ----
+
+  // A browser may erase a site's data: Safari after seven days without a visit, and others when the disk is full. Firefox asks the
+  // reader, so this waits until there is work to lose.
+  /** @type {Promise<boolean> | undefined} */
+  let persistence;
+  function askToPersist() {
+    persistence ??= Promise.resolve(navigator.storage?.persist?.() ?? false).catch(() => false).then((isGranted) => {
+      if (!isGranted) emit({ is: "erasable" });
+      return isGranted;
+    });
+  }
+
   // ---- texts ----
 
   const prefix = "netsplit/";
@@ -63,6 +76,7 @@
       if (text) localStorage.setItem(prefix + name, text);
       else if (raw(name)) localStorage.removeItem(prefix + name);
       if (text && item === name) failing.delete(name);
+      if (text && (kindOf(name) || name.startsWith("homework"))) askToPersist();
       return true;
     } catch (error) {
       const isKnown = kindOf(item) ? failing.has(item) : [...failing].some((other) => !kindOf(other));
@@ -202,10 +216,34 @@
     return id;
   }
 
+  /** @type {() => Promise<IDBDatabase>} */
+  const connect = () => new Promise((done, failed) => {
+    const opening = indexedDB.open("netsplit", 1);
+    opening.onupgradeneeded = () => opening.result.createObjectStore("scenarios", { keyPath: "id" });
+    opening.onerror = () => failed(opening.error);
+    opening.onsuccess = () => {
+      opening.result.onversionchange = () => opening.result.close(); // A newer page needs another format.
+      done(opening.result);
+    };
+  });
+
+  // A browser may close the connection at any time, as iOS does in the background, and not all of them say so.
   /** @type {(mode: IDBTransactionMode, act: (table: IDBObjectStore, then: AfterRequest) => void) => Promise<void>} */
-  const transact = (mode, act) => new Promise((done, failed) => {
-    if (!database) throw new Error(netsplitPage.tr("this browser does not let the page store anything"));
-    const transaction = database.transaction("scenarios", mode);
+  async function transact(mode, act) {
+    try {
+      if (database) return await transactOn(database, mode, act);
+    } catch (error) {
+      if (isFull(error)) throw error;
+      database?.close();
+      database = null;
+    }
+    database = await connect().catch(() => { throw new Error(netsplitPage.tr("this browser does not let the page store anything")); });
+    return transactOn(database, mode, act);
+  }
+
+  /** @type {(connection: IDBDatabase, ...what: Parameters<typeof transact>) => Promise<void>} */
+  const transactOn = (connection, mode, act) => new Promise((done, failed) => {
+    const transaction = connection.transaction("scenarios", mode);
     transaction.oncomplete = () => done();
     transaction.onabort = () => failed(transaction.error ?? new Error(netsplitPage.tr("it was interrupted")));
     act(transaction.objectStore("scenarios"), (request, take) => {
@@ -264,6 +302,7 @@
       return;
     }
     if (!sent) return;
+    askToPersist();
     committed.set(sent.id, sent);
     ownTexts.set(sent.id, sent.text);
     if (change.next === sent) pending.delete(sent.id);
@@ -322,14 +361,6 @@
     addEventListener("pageshow", () => put(unfinished, ""));
     addEventListener("visibilitychange", () => database && !document.hidden && inTurn(readAll));
     await inTurn(async () => {
-      const opened = await /** @type {Promise<IDBDatabase>} */ (new Promise((done, failed) => {
-        const opening = indexedDB.open("netsplit", 1);
-        opening.onupgradeneeded = () => opening.result.createObjectStore("scenarios", { keyPath: "id" });
-        opening.onsuccess = () => done(opening.result);
-        opening.onerror = () => failed(opening.error);
-      }));
-      opened.onversionchange = () => opened.close(); // A newer page needs another format.
-      database = opened;
       await readAll();
       takeUpUnfinished();
     });
@@ -340,6 +371,7 @@
     listen: (listener) => void listeners.add(listener),
     formats, storedVersion, kindOf, read, list, track, replace, copies, keepCopy,
     set: put,
+    isPersistent: async () => await navigator.storage?.persisted?.().catch(() => false) ?? false,
     dropCopy({ key }) {
       held.delete(key);
       put(key, "");

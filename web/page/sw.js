@@ -39,30 +39,34 @@ async function keepAll() {
   }
 }
 
-async function dropOthers() {
+// Another tab may still run an older version. A newer one that is on its way needs its cache, too.
+async function dropUnused() {
+  const tabs = await worker.clients.matchAll({ type: "window", includeUncontrolled: true });
+  if (tabs.filter(({ url }) => url.startsWith(scope.href)).length > 1) return;
   const names = await caches.keys();
+  if (worker.registration.installing || worker.registration.waiting) return;
   await Promise.all(names.filter((other) => other.startsWith(mine) && other !== current).map((other) => caches.delete(other)));
 }
 
-/** @type {(request: Request, path: string) => Promise<Response>} */
-async function answer(request, path) {
+/** @type {(request: Request, path: string, wanted: string) => Promise<Response>} */
+async function answer(request, path, wanted) {
   try {
-    const cache = await caches.open(current);
-    const kept = await cache.match(path);
+    const kept = await caches.match(path, { cacheName: mine + wanted });
     if (kept) return kept;
   } catch { /* Without storage it comes from the network. */ }
-  return fetch(request);
+  return fetch(request); // The page checks its version.
 }
 
 worker.addEventListener("install", (event) => event.waitUntil(keepAll()));
-worker.addEventListener("activate", (event) => event.waitUntil(dropOthers()));
-// The reader has agreed to a new version.
-worker.addEventListener("message", (event) => { if (event.data === "take over") event.waitUntil(worker.skipWaiting()); });
+worker.addEventListener("activate", (event) => event.waitUntil(dropUnused()));
+worker.addEventListener("message", (event) => {
+  if (event.data === "take over") event.waitUntil(worker.skipWaiting()); // The reader has agreed to a new version.
+  if (event.data === "drop unused") event.waitUntil(dropUnused());
+});
 worker.addEventListener("fetch", (event) => {
   const address = new URL(event.request.url);
   if (event.request.method !== "GET" || address.origin !== scope.origin || !address.pathname.startsWith(scope.pathname)) return;
   const path = address.pathname.replace(/\/$/, "/index.html").slice(scope.pathname.length);
-  const wanted = address.searchParams.get("v");
-  if (!Object.hasOwn(files, path) || (wanted && wanted !== version)) return;
-  event.respondWith(answer(event.request, path));
+  const wanted = address.searchParams.get("v") ?? version;
+  if (Object.hasOwn(files, path) || wanted !== version) event.respondWith(answer(event.request, path, wanted));
 });

@@ -2,7 +2,6 @@
 "use strict";
 
 (() => {
-  const { version } = document.querySelector("script[data-version]").dataset;
   /** @type {{ worker: Worker, busy: boolean }[]} */
   let workers = [];
 
@@ -17,7 +16,7 @@
   }
 
   function hire(/** @type {number} */ number) {
-    const hired = { worker: new Worker(`netsplit-worker.js?v=${version}`), busy: false };
+    const hired = { worker: window.netsplitLoader.worker(), busy: false };
     hired.worker.onmessage = ({ data: { failed, lines, done } }) => {
       if (!workers.includes(hired)) return; // It was ended while this was on its way.
       if (failed) return fail(failed);
@@ -40,7 +39,7 @@
     if (workers.length === 0) workers = shares.map((_, number) => hire(number));
     workers.forEach((each, number) => {
       each.busy = true;
-      each.worker.postMessage({ ...shares[number], script: `netsplit.js?v=${version}`, program });
+      each.worker.postMessage({ ...shares[number], program });
     });
   }
 
@@ -55,7 +54,7 @@
   /** An empty report tells the program that the worker has failed. @type {(job: string, program: WebAssembly.Module) => void} */
   function beginDesign(job, program) {
     endDesign();
-    const worker = new Worker(`netsplit-worker.js?v=${version}`);
+    const worker = window.netsplitLoader.worker();
     const tell = (report = "{}") => designer === worker && netsplitPage.call("netsplit_design_reported", report);
     designer = worker;
     worker.onmessage = ({ data }) => tell(data.report);
@@ -63,7 +62,7 @@
       event.preventDefault();
       tell();
     };
-    worker.postMessage({ design: job, script: `netsplit.js?v=${version}`, program });
+    worker.postMessage({ design: job, program });
   }
 
   netsplitPage.sweeps = { begin, end, beginDesign, endDesign };

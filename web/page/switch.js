@@ -33,12 +33,14 @@
     dispatchEvent(new Event("netsplit-delayed"));
     tell(loader.isBuilding ? tr("This part of Netsplit is still being built. It opens by itself when it is ready.")
       : tr("The workbench could not be loaded. Check the connection; the page keeps trying."));
-    for (let pause = firstPause; ; pause = Math.min(2 * pause, longestPause)) {
+    for (let pause = firstPause; !loader.isOutdated(); pause = Math.min(2 * pause, longestPause)) {
       await pass(pause);
       try {
         return await attempt();
       } catch { /* The reader has been told. */ }
     }
+    document.getElementById("switching").hidden = true; // The newer version is offered there.
+    return new Promise(() => {});
   }
 
   async function switchToWorkbench() {
@@ -58,6 +60,7 @@
 
   function needWorkbench() {
     if (workbench === "unwanted" && !isWorkbench()) switchToWorkbench();
+    else if (workbench === "failed" && loader.isOutdated()) dispatchEvent(new Event("netsplit-outdated"));
   }
 
   // ---- scenarios ----

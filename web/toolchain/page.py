@@ -6,14 +6,17 @@ schema, a plain page for each lesson, the stills, the article, the manual, the l
 The small player is in PROGRAM_FOLDER/player. With that folder as PROGRAM_FOLDER, the page waits for the workbench to be built.
 What every visit loads is minified.
 NETSPLIT_SITE_URL, if set, is where the folder will be served: link previews need the whole address of their picture.
-Addresses in index.html end in ?v=<hash of the content>, so that a cache never mixes two versions.
+Addresses in index.html end in ?v=<hash of the content>, so that no cache answers with another version. A static host ignores that, so
+scripts and programs carry their version, and loading.js has the checksums of the data: a tab refuses what is not of its own version.
 """
 import glob
 import hashlib
 import json
 import os
+import re
 import subprocess
 import sys
+import zlib
 from pathlib import Path
 
 from article import article_page
@@ -59,6 +62,28 @@ def scenario_groups(programs: dict[str, Path]) -> bytes:
             groups.setdefault((answer["bits"], in_course, paths), []).append(name)
     return json.dumps([{"player": player, "course": course, "files": paths, "names": names}
                        for (player, course, paths), names in groups.items()])[1:-1].encode()
+
+
+def stamped(name: str, data: bytes, version: str) -> bytes:
+    """The file with its version, in the form in which the page checks that."""
+    if name.endswith(".wasm"):
+        section = b"\x10netsplit-version" + version.encode()
+        return data + bytes([0, len(section)]) + section
+    if name == "strip-types.js":  # The program's own interpreter runs it.
+        return data + f"\n//{version}".encode()
+    if name in ("index.html", "sw.js", "loading.js", "netsplit-worker.js"):
+        return data.replace(b"@VERSION@", version.encode())
+    if "/" in name or not name.endswith(".js"):
+        return data
+    directive = re.match(rb'(//.*\n|\s)*"use strict";', data)  # It must stay the first statement.
+    at = directive.end() if directive else 0
+    return data[:at] + f'globalThis.netsplitExpectVersion?.("{version}");'.encode() + data[at:]
+
+
+def checksums(files: dict[str, bytes]) -> bytes:
+    """The CRC-32 of the path and the text of each data file, in hexadecimal."""
+    return "".join(f"{zlib.crc32(name.encode() + data):08x}" for name, data in sorted(files.items())
+                   if name.endswith(".json") and not name.startswith(("manual/", "words/"))).encode()
 
 
 def main(page: str, checkout: str, program: str, esbuild: str) -> None:
@@ -114,12 +139,12 @@ def main(page: str, checkout: str, program: str, esbuild: str) -> None:
         files[f"scenarios/archive/{edition.relative_to(archive).as_posix()}"] = edition.read_bytes()
     files["aws-actions.json"] = aws_actions(checkout)
     files["licenses.txt"] = b"\n\n".join(read(os.path.join(checkout, name)) for name in ("LICENSE", "THIRD_PARTY_NOTICES.txt"))
-    lengths = "&amp;".join(f"{name}={len(files[name + '.wasm'])}" for name in programs)
-    files["index.html"] = files["index.html"].replace(b"@BYTES@", lengths.encode())
+    files["loading.js"] = files["loading.js"].replace(b"@CHECKSUMS@", checksums(files))
 
     version = hashlib.sha256(b"".join(hashlib.sha256(files[n]).digest() for n in sorted(files))).hexdigest()[:12]
-    for name in ("index.html", "sw.js"):
-        files[name] = files[name].replace(b"@VERSION@", version.encode())
+    files = {name: stamped(name, data, version) for name, data in files.items()}
+    lengths = "&amp;".join(f"{name}={len(files[name + '.wasm'])}" for name in programs)
+    files["index.html"] = files["index.html"].replace(b"@BYTES@", lengths.encode())
     # All that a page without a network is made of; pictures for a README are not.
     kept = {name: hashlib.sha256(data).hexdigest() for name, data in sorted(files.items())
             if name not in ("sw.js", "screenshot.png")}

@@ -21,19 +21,20 @@ export class CodeEditor {
   isFollowing = false;
   status = make("p", { role: "status", className: "status" });
   results = make("div", {}, make("p", {}, tr("Run plays one seed on the stage. Test tries many, and shows the smallest run that fails.")));
+  outdated = make("p", { hidden: true }, tr("You have changed the code since. Press Run or Test."));
   pane = make("section", { className: "pane", tabIndex: 0 });
   tabs = make("nav");
   languageList = make("select", { ariaLabel: tr("Language"), onchange: () => this.setLanguage(this.languageList.value === "TypeScript") },
     make("option", {}, "JavaScript"), make("option", {}, "TypeScript"));
   testButton = Object.assign(button(tr("Test"), () => this.toggleTest()), { className: "first", title: "Ctrl+Shift+Enter" });
 
-  /** @param {HTMLElement} host @param {CodeScenario} scenario @param {string} version @param {() => void} closed */
-  constructor(host, scenario, version, closed) {
+  /** @param {HTMLElement} host @param {CodeScenario} scenario @param {() => void} closed */
+  constructor(host, scenario, closed) {
     this.scenario = scenario;
     this.seed = scenario.seed;
     this.closed = closed;
-    this.tester = new Tester(version);
-    this.checker = new Tester(version);
+    this.tester = new Tester();
+    this.checker = new Tester();
     this.root = shadowRootOf(host, css);
     const key = (/** @type {string} */ name, /** @type {() => void} */ act) => ({ key: name, run: () => (act(), true), preventDefault: true });
     const keys = [key("Mod-Enter", () => this.run()), key("Mod-s", () => this.run()), key("Mod-Shift-Enter", () => this.toggleTest())];
@@ -41,7 +42,7 @@ export class CodeEditor {
     this.source = new Source(this.root, filesOf(this.stored.take()) ?? scenario.files, keys, () => this.edited());
     this.fileList = make("select", { ariaLabel: tr("File"), hidden: this.source.names.length === 1, onchange: () => this.source.showFile(this.fileList.selectedIndex) });
     this.showNames();
-    this.panes = new Map([[tr("Task"), taskParts(scenario)], [tr("Results"), [this.results]], [tr("Library"), libraryParts()], [tr("More"), this.moreParts()]]);
+    this.panes = new Map([[tr("Task"), taskParts(scenario)], [tr("Results"), [this.outdated, this.results]], [tr("Library"), libraryParts()], [tr("More"), this.moreParts()]]);
     for (const name of this.panes.keys()) this.tabs.append(button(name, () => this.showPane(this.pane.ariaLabel === name ? "" : name)));
     this.root.replaceChildren(
       make("header", {}, this.exerciseList(), this.fileList, Object.assign(button(tr("Run"), () => this.run()), { title: "Ctrl+Enter" }), this.testButton,
@@ -144,8 +145,23 @@ export class CodeEditor {
     call("netsplit_code_hand_in", this.scenario.key, textToHandIn(this.source.files[0]), Number(passes));
   }
 
+  /** A result belongs to the code that was tested. A failure stays in sight, marked, since it is what the reader is repairing. */
+  outdateTest() {
+    const { test } = this;
+    if (!test) return;
+    const isOutdated = !sameFiles(test.files, this.source.files);
+    if (isOutdated && test.state === "running") {
+      this.tester.cancel();
+      this.report(Object.assign(test, { state: "stopped" }));
+    }
+    if (isOutdated && this.outdated.hidden) this.say(tr("The code has changed since it was tested."));
+    this.outdated.hidden = !isOutdated;
+    this.results.hidden = isOutdated && !test.failure;
+  }
+
   edited() {
     queueMicrotask(() => this.showNames()); // Source.replace shows each file in turn.
+    this.outdateTest();
     if (this.isFollowing) return;
     const isSaved = this.stored.write(JSON.stringify(this.source.files));
     this.handIn(false);
@@ -201,6 +217,7 @@ export class CodeEditor {
     const test = this.test = { files: this.source.files, seeds, reports: [], state: "running" };
     this.source.markError({});
     this.results.replaceChildren();
+    this.outdateTest();
     this.showPane(tr("Results"));
     this.report(test);
     try {

@@ -55,10 +55,6 @@ export class Tester {
   #busy = new Set();
   #round = 0;
 
-  constructor(/** @type {string} */ version) {
-    this.version = version;
-  }
-
   /** @type {(text: string, seed: number, shrinks?: string) => Promise<any>} */
   ask(text, seed, shrinks = "") {
     return this.#work({ code: text, seed, shrinks });
@@ -75,7 +71,7 @@ export class Tester {
     const program = await window.netsplitLoader.compile("netsplit");
     return new Promise((resolve, reject) => {
       if (round !== this.#round) return;
-      const worker = this.#idle.pop() ?? new Worker(`netsplit-worker.js?v=${this.version}`);
+      const worker = this.#idle.pop() ?? window.netsplitLoader.worker();
       this.#busy.add(worker);
       worker.onerror = (event) => {
         event.preventDefault();
@@ -87,7 +83,7 @@ export class Tester {
         this.#idle.push(worker);
         return resolve(data.report);
       };
-      worker.postMessage({ script: `netsplit.js?v=${this.version}`, program, ...task });
+      worker.postMessage({ program, ...task });
     });
   }
 

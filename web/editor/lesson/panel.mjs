@@ -17,8 +17,14 @@ class LessonEditor {
   /** @type {LessonPart} */
   draft = this.load();
   selected = 0;
-  /** @type {string[]} */
+  /** The draft as its last edit left it, those before it, and those that were undone. */
+  latest = this.snapshot();
+  /** @type {{ text: string, selected: number }[]} */
   earlier = [];
+  /** @type {{ text: string, selected: number }[]} */
+  later = [];
+  /** Typing in one field is one edit, until it pauses. @type {EventTarget | null} */
+  typedIn = null;
   /** @type {LessonInventory | null} */
   inventory = null;
   /** @type {LessonReport | null} */
@@ -30,19 +36,27 @@ class LessonEditor {
   status = make("div", { className: "status", role: "status" });
   root = make("section", { id: "lesson-editor", ariaLabel: tr("Write a lesson") });
 
-  constructor(/** @type {string} */ version, /** @type {() => void} */ closed) {
+  constructor(/** @type {() => void} */ closed) {
     this.closed = closed;
-    this.checker = new Reporter(version);
-    this.lister = new Reporter(version);
-    this.undo = button(tr("Undo"), () => this.takeBack());
+    this.checker = new Reporter();
+    this.lister = new Reporter();
+    this.undo = button(tr("Undo"), () => this.takeBack(this.earlier, this.later));
+    this.redo = button(tr("Redo"), () => this.takeBack(this.later, this.earlier));
     /** @type {(words: string, act: () => void) => HTMLElement} */
     const withLesson = (words, act) => button(words, () => (this.steps.length === 0 ? this.say(tr("Add a step first.")) : this.save() && act()));
     this.root.append(
-      make("header", {}, make("h2", {}, tr("Write a lesson")), this.undo, button(tr("Close"), () => this.close())), this.body, this.status,
+      make("header", {}, make("h2", {}, tr("Write a lesson")), this.undo, this.redo, button(tr("Close"), () => this.close())), this.body, this.status,
       make("footer", {}, withLesson(tr("Preview"), () => this.preview(this.selected)),
         withLesson(tr("Share or embed"), () => { this.preview(0); netsplitPage.ask("share"); }),
         withLesson(tr("Set as homework"), () => netsplitPage.ask("set_homework"))));
-    this.body.addEventListener("input", () => this.edited());
+    this.body.addEventListener("input", ({ target }) => this.edited(target));
+    // A field's own undo ends when the form is drawn again.
+    this.root.addEventListener("keydown", (event) => {
+      const key = event.key.toLowerCase();
+      if (!(event.ctrlKey || event.metaKey) || event.altKey || !/^[yz]$/.test(key)) return;
+      event.preventDefault();
+      (key === "z" && !event.shiftKey ? this.undo : this.redo).click();
+    });
     this.draw();
     this.listMeasures();
     if (this.stored.base) this.say(tr("This is your draft, which is not saved in the scenario yet."));
@@ -68,7 +82,7 @@ class LessonEditor {
     const draft = this.load();
     if (JSON.stringify(draft) === JSON.stringify(this.draft)) return;
     this.draft = draft;
-    this.earlier = [];
+    this.record(null);
     this.say(tr("The lesson was changed elsewhere. This is its latest version."));
     this.draw();
   }
@@ -81,22 +95,46 @@ class LessonEditor {
     this.status.replaceChildren(make("p", { className }, words));
   }
 
-  edited() {
-    this.stored.write(JSON.stringify(this.draft));
+  snapshot() {
+    return { text: JSON.stringify(this.draft), selected: this.selected };
+  }
+
+  /** Makes what has changed in the draft a step of Undo. */
+  record(/** @type {EventTarget | null} */ field) {
+    const now = this.snapshot();
+    if (now.text === this.latest.text) return;
+    if (!field || field !== this.typedIn || !this.timer) this.earlier.push(this.latest);
+    Object.assign(this, { latest: now, later: [], typedIn: field, report: null });
+    this.showUndo();
+    this.showAnswer();
+  }
+
+  showUndo() {
+    this.undo.disabled = this.earlier.length === 0;
+    this.redo.disabled = this.later.length === 0;
+  }
+
+  /** @param {EventTarget | null} field the one that was typed in */
+  edited(field = null) {
+    this.record(field);
+    this.stored.write(this.latest.text);
     clearTimeout(this.timer);
     this.timer = window.setTimeout(() => this.save(), typingPause);
     this.say(tr("Saving …"));
   }
 
   change(/** @type {() => void} */ edit) {
-    this.earlier.push(JSON.stringify(this.draft));
     edit();
     this.edited();
     this.draw();
   }
 
-  takeBack() {
-    this.draft = JSON.parse(this.earlier.pop() ?? JSON.stringify(this.draft));
+  /** Undoes or redoes. @type {(from: LessonEditor["earlier"], to: LessonEditor["earlier"]) => void} */
+  takeBack(from, to) {
+    const wanted = from.pop();
+    if (!wanted) return;
+    to.push(this.latest);
+    Object.assign(this, { latest: wanted, draft: JSON.parse(wanted.text), selected: wanted.selected, typedIn: null, report: null });
     this.edited();
     this.draw();
   }
@@ -141,8 +179,9 @@ class LessonEditor {
   check() {
     if (this.steps.length === 0) return this.say("");
     this.say(tr("Checking the lesson …"));
+    const { text } = this.latest;
     return this.checker.ask(false, this.afterPress((/** @type {LessonReport | null} */ report) => {
-      if (this.timer || !report) return;
+      if (this.timer || !report || text !== this.latest.text) return;
       this.report = report;
       this.say(report.passes ? tr("The lesson passes its check.") : tr("The check has found problems:"), report.passes ? "good" : "bad");
       for (const { step, level, problem, change, solution } of report.findings) {
@@ -175,7 +214,7 @@ class LessonEditor {
     const [, amount, unit] = /^([\d.]+) ?(ms|s)$/.exec(stopOf(this.steps[step] ?? {})) ?? [];
     if (netsplitPage.probe("state").reading) this.preview(step);
     else if (amount) netsplitPage.call("netsplit_seek", Number(amount) * (unit === "s" ? 1000 : 1));
-    this.selected = step;
+    this.selected = this.latest.selected = step;
     this.draw();
   }
 
@@ -226,7 +265,7 @@ class LessonEditor {
       row(...tabs, Object.assign(button(tr("Add a step at this moment"), () => this.addStep(), this.steps.length < mostSteps), { className: "main" })),
       ...step ? [...stepForm(lesson, step, this.context()), this.stepButtons(), make("hr"), textField(tr("Summary at the end of the lesson"), lesson, "verdict", 2)]
         : [make("p", {}, tr("Play the run, pause where there is something to say, and add a step. Faults that you have caused by then become part of the lesson. It is saved in My scenarios as you type."))]);
-    this.undo.disabled = this.earlier.length === 0;
+    this.showUndo();
     this.showAnswer();
     this.body.scrollTop = scrollTop;
     controls()[focused]?.focus({ preventScroll: true });
@@ -260,14 +299,14 @@ class LessonEditor {
 /** @type {CSSStyleSheet | undefined} */
 let sheet;
 
-/** @type {(host: HTMLElement, version: string, closed: () => void) => SideEditor} */
-export function openLessonEditor(host, version, closed) {
+/** @type {(host: HTMLElement, closed: () => void) => SideEditor} */
+export function openLessonEditor(host, closed) {
   if (!sheet) {
     sheet = new CSSStyleSheet();
     sheet.replaceSync(css);
     document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];
   }
-  const editor = new LessonEditor(version, closed);
+  const editor = new LessonEditor(closed);
   host.shadowRoot?.replaceChildren(make("slot")); // The editor of JSON leaves one behind.
   host.append(editor.root);
   editor.root.querySelector("input")?.focus();

@@ -18,16 +18,12 @@ export class Reporter {
   #worker = null;
   #busy = false;
 
-  constructor(/** @type {string} */ version) {
-    this.version = version;
-  }
-
   /** @type {(fields: boolean, done: (report: any) => void, failed: (why: string) => void) => Promise<void>} */
   async ask(fields, done, failed) {
     const program = await window.netsplitLoader.compile("netsplit");
     if (this.#busy) this.stop();
     this.#busy = true;
-    const worker = this.#worker ??= new Worker(`netsplit-worker.js?v=${this.version}`);
+    const worker = this.#worker ??= window.netsplitLoader.worker();
     worker.onerror = (event) => {
       event.preventDefault();
       failed(event.message);
@@ -37,7 +33,7 @@ export class Reporter {
       this.#busy = false;
       return done(data.report);
     };
-    worker.postMessage({ script: `netsplit.js?v=${this.version}`, program, lesson: authoring().text, fields });
+    worker.postMessage({ program, lesson: authoring().text, fields });
   }
 
   stop() {

@@ -3,7 +3,8 @@
 
 #include "core/script/typescript.h"
 
-// The program waits for the answer, so the request is synchronous. A worker has the page's version in its own address.
+// The program waits for the answer, so the request is synchronous. A worker has the page's version in its own address, and the
+// script ends in a comment with its version.
 // clang-format off
 EM_JS(char*, download_type_stripper, (), {
   let text = self.netsplitTypeStripper;
@@ -15,6 +16,7 @@ EM_JS(char*, download_type_stripper, (), {
       request.send();
       if (request.status !== 200) return 0;
       text = request.responseText;
+      self.netsplitExpectVersion(text.slice(text.lastIndexOf("/") + 1));
     } catch (error) {
       return 0;
     }

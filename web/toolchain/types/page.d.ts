@@ -129,6 +129,7 @@ type StoreEvent =
   | { is: "copied"; name: string }
   | { is: "textFailed"; name: string; full: boolean }
   | { is: "newer"; kind: string }
+  | { is: "erasable" } // Work was stored, and the browser does not promise to keep it.
   | { is: "scenarios" } // Any of them may have changed.
   | { is: "moved"; from: OwnScenario; to: OwnScenario; isCopy: boolean } // No copy: the id of a new one was taken.
   | { is: "notRemoved"; scenario: OwnScenario }
@@ -151,6 +152,8 @@ interface Store {
   track(name: string, changed: () => void): TrackedText;
   /** One write that is based on `known`, from outside an editor. False if it is only held in memory. */
   replace(name: string, text: string, known: string): boolean;
+  /** Whether the browser has promised not to erase what is stored. */
+  isPersistent(): Promise<boolean>;
   copies(): StoredCopy[];
   keepCopy(name: string, text: string): boolean;
   dropCopy(copy: StoredCopy): void;
@@ -174,6 +177,8 @@ interface OpenOwn {
   /** Keeps the text that runs from now on, and returns its id. */
   keep(name: string, text: string): string;
   close(): void;
+  /** The next text that is kept is another scenario, whatever its name. */
+  expectNew(): void;
   isCalled(name: string): boolean;
   /** False unless `name` is that of the open scenario's faults. */
   keepFaults(name: string, link: string): boolean;
@@ -200,7 +205,8 @@ interface Mine {
   remove(one: OwnScenario): Promise<unknown>;
   putBack(one: OwnScenario): Promise<unknown>;
   removed(): OwnScenario[];
-  writtenCode(): string[][];
+  /** Whether `saveAll` has anything to save. */
+  hasWork(): boolean;
   saveAll(): void;
   manage(): boolean;
   ready: Promise<void>;
@@ -355,6 +361,10 @@ interface Lent {
   ask(action: string): Answer;
   give(name: string, text: string): boolean;
   openFile(): void;
+  isYaml(text: string): boolean;
+  fileName(scenario: string, text: string): string;
+  saveScenario(name: string, text: string): void;
+  tellNotLoaded(what: string, error: Error): void;
   download(name: string, mime: string, bytes: Uint8Array): void;
   lacksGraphicsCard(): boolean;
   /** The types of resources of a less common AWS service, a tab, and its actions; empty if they cannot be loaded. */
@@ -389,6 +399,12 @@ interface Loader {
   filesOf(name: string): string[];
   filesOfAddress(): string[];
   file(path: string): Promise<string>;
+  /** Returns the text of a data file, and throws if that is of another version. */
+  checked(path: string, text: string): string;
+  /** A new netsplit-worker.js of this version. */
+  worker(): Worker;
+  /** A file of another version has arrived, and was refused. */
+  isOutdated(): boolean;
   /** Scripts that are loaded `inOrder` run in the order in which they were asked for. */
   script(address: string, inOrder?: boolean): Promise<unknown>;
   compile(program: ProgramName, priority?: RequestPriority): Promise<WebAssembly.Module>;
@@ -423,6 +439,10 @@ interface NetsplitPage extends Lent, Shown, Switching {
   setGallery(list: string): void;
   listHomeButton(place: string, words: string): void;
   manageOwn(): boolean;
+  /** Shows the line about a newer version. `update` is called if the reader agrees. */
+  offerUpdate(update: () => void): void;
+  /** offline.js: changes to the version that a new service worker has kept. */
+  update?: () => void;
   keep(name: string, text: string): void;
   kept(name: string): string;
   store: Store;

@@ -33,3 +33,6 @@ interface DrillRequest {
   task?: number;
   report?: boolean;
 }
+
+/** Throws unless this is the version of the page. loading.js and netsplit-worker.js define it, and the build makes each script call it. */
+declare var netsplitExpectVersion: (found: string) => void;
