@@ -46,8 +46,8 @@ Setting setting_of(const Edit& edit);
 bool apply_edit(Datum& document, const Edit& edit);
 
 /// The one writer of changes: patches the text of a JSON or YAML document, and keeps its comments and its layout. A document may be
-/// one entry of a list, with its dash. Refuses an edit that `apply_edit` refuses, or that would change anything else: where an
-/// alias repeats the place, or where a value with comments in it becomes one of another shape.
+/// one entry of a list, with its dash. Refuses an edit that `apply_edit` refuses, or that would lose a comment. All other
+/// values stay: an alias or a merge that would follow the change is written out, and YAML is read again to be sure.
 Expected<std::string> patched_text(std::string_view document, const Patch& patch);
 /// The same for a JSON text that has been parsed already. REQUIRES: `content` is what it holds.
 Expected<std::string> patched_json(std::string_view json, Datum content, const Patch& patch);

@@ -283,7 +283,7 @@ bool DrillSearch::try_patches() {
   std::vector<FileEdit> edits;
   for (const FoundWeakness& finding : pass.findings)
     if (finding.needs_fix() && !finding.weakness.edits.empty() && !withdrawn_row(finding) &&
-        add_edits(finding.weakness.edits, edits))
+        add_edits(pass.sources, finding.weakness.edits, edits))
       pass.patched.push_back(finding.weakness.id());
   if (!edits.empty() && passes_.size() < kMostPasses) {
     const std::optional<InputError> error = add_pass(with_file_edits(pass.sources, std::move(edits)));

@@ -1,17 +1,22 @@
 #include "core/search/drill/edits.h"
 
 #include <algorithm>
+#include <set>
 #include <string>
+
+#include "core/text/document.h"
+#include "core/text/patch.h"
+#include "core/text/yaml_anchors.h"
 
 namespace netsplit::drill {
 namespace {
 
 /// Null if there is none with this name.
-UserFile* file_named(Sources& sources, const std::string& name) {
-  if (name == sources.scenario.name) return &sources.scenario;
-  for (UserFile& file : sources.files)
-    if (file.name == name) return &file;
-  return nullptr;
+template <class AnySources>
+auto* file_named(AnySources& sources, const std::string& name) {
+  const auto found =
+      std::find_if(sources.files.begin(), sources.files.end(), [&](const UserFile& file) { return file.name == name; });
+  return name == sources.scenario.name ? &sources.scenario : found == sources.files.end() ? nullptr : &*found;
 }
 
 /// Of an insertion's first line; 0 for any other edit.
@@ -25,12 +30,8 @@ bool clash(const LineEdit& a, const LineEdit& b) {
          (overlap(a, b) || (a.line == b.line && !a.lines.empty() && !b.lines.empty() && a.lines[0] == b.lines[0]));
 }
 
-}  // namespace
-
-bool add_edits(std::span<const FileEdit> edits, std::vector<FileEdit>& all) {
-  for (const FileEdit& edit : edits)
-    for (const FileEdit& earlier : all)
-      if (earlier.file == edit.file && clash(earlier.edit, edit.edit)) return false;
+/// REQUIRES: none clashes with an earlier one.
+void insert_edits(std::span<const FileEdit> edits, std::vector<FileEdit>& all) {
   for (const FileEdit& edit : edits) {
     const auto is_same = [&](const FileEdit& other) { return other.file == edit.file && other.edit == edit.edit; };
     // Where blocks end together, what is added to the inner one has to come before what is added to the outer one.
@@ -40,6 +41,50 @@ bool add_edits(std::span<const FileEdit> edits, std::vector<FileEdit>& all) {
     };
     if (std::none_of(all.begin(), all.end(), is_same)) all.insert(std::find_if(all.begin(), all.end(), is_outer), edit);
   }
+}
+
+/// A line of the document that the edit changes. 0 if it adds a document, which shares nothing with the others.
+std::size_t changed_line(const LineEdit& edit) {
+  if (edit.removed > 0) return edit.line;
+  return !edit.lines.empty() && edit.lines[0] == "---" ? 0 : std::max<std::size_t>(edit.line, 2) - 1;
+}
+
+/// Each patch was checked alone. But where YAML shares values, one may write out an alias that another relies on, or both may
+/// add the same inherited field. So together they must give the values that they give one after the other.
+bool effects_add_up(const std::string& file, const YamlDocumentText& document, std::span<const FileEdit> earlier,
+                    std::span<const FileEdit> later, std::span<const FileEdit> both) {
+  const auto parsed_with = [&](std::span<const FileEdit> edits) {
+    std::vector<LineEdit> within;
+    for (const FileEdit& each : edits)
+      if (const std::size_t line = changed_line(each.edit);
+          each.file == file && line >= document.first_line && line < document.next_line)
+        within.emplace_back(each.edit).line -= document.first_line - 1;
+    return Document::lenient_yaml(with_edits(document.text, within));
+  };
+  const Document given = parsed_with({}), together = parsed_with(both);
+  Datum expected = Datum::list(parsed_with(earlier).values);
+  for (const Edit& edit : patch_between(Datum::list(given.values), Datum::list(parsed_with(later).values)))
+    apply_edit(expected, edit);
+  return together.repeated_keys.size() <= given.repeated_keys.size() && Datum::list(together.values) == expected;
+}
+
+}  // namespace
+
+bool add_edits(const Sources& sources, std::span<const FileEdit> edits, std::vector<FileEdit>& all) {
+  for (const FileEdit& edit : edits)
+    for (const FileEdit& earlier : all)
+      if (earlier.file == edit.file && clash(earlier.edit, edit.edit)) return false;
+  std::vector<FileEdit> both = all;
+  insert_edits(edits, both);
+  std::set<const char*> checked;
+  for (const FileEdit& edit : edits) {
+    const UserFile* file = file_named(sources, edit.file);
+    const YamlDocumentText document = file ? document_at_line(file->text, changed_line(edit.edit)) : YamlDocumentText{};
+    if (checked.insert(document.text.data()).second && may_share_values(document.text) &&
+        !effects_add_up(edit.file, document, all, edits, both))
+      return false;
+  }
+  all = std::move(both);
   return true;
 }
 

@@ -18,6 +18,8 @@ struct Layout {
   Style style = Style::scalar;
   bool is_map = false;
   std::string key;
+  std::string anchor;     ///< The name that it defines, if any.
+  std::string alias;      ///< The name that it repeats, if it is an alias.
   std::size_t begin = 0;  ///< Of its key or dash; without those, of the value.
   std::size_t mark = 0;   ///< Behind its colon or dash.
   std::size_t value = 0;  ///< Of the value, with its anchor and its tag.
@@ -33,6 +35,9 @@ void read_json_members(std::string_view text, Layout& container);
 
 /// Of the first document that is not empty. REQUIRES: Document::yaml accepts the text.
 Layout yaml_layout(std::string_view text);
+
+/// Whether there is a comment among the members of a YAML collection, at any depth.
+bool holds_comment(std::string_view text, const Layout& layout);
 
 /// The position of the line break that ends this line, or the size of the text.
 inline std::size_t end_of_line(std::string_view text, std::size_t at) {

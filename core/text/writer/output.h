@@ -22,6 +22,18 @@ struct Change {
   std::vector<Change> members;  ///< If opened, those that it has now. The old ones among them are in their old order.
 };
 
+/// REQUIRES: it is a collection that was kept, and its layout has its members.
+inline void open_members(Change& change) {
+  change.kind = Change::Kind::opened;
+  for (Layout& member : change.old->members) change.members.push_back({Change::Kind::kept, &member, member.key, {}});
+}
+
+inline bool is_merge(const Change& member) { return member.kind == Change::Kind::kept && member.key == "<<"; }
+
+/// Writes out each alias and each merged field that would otherwise follow a change of its anchor. `content` is what the document
+/// is to hold. Throws a Refusal.
+void split_shared_values(std::string_view source, Change& root, const Datum& content);
+
 struct Output {
   std::string_view source;
   /// Spells a text as a YAML scalar; null in JSON.

@@ -16,21 +16,6 @@ namespace netsplit {
 namespace writer {
 namespace {
 
-/// Whether there is a comment among the members of a collection, at any depth.
-bool holds_comment(std::string_view text, const Layout& layout) {
-  if (layout.style == Layout::Style::scalar) return false;
-  const auto has_hash = [&](std::size_t from, std::size_t to) {
-    return text.substr(from, to - from).find('#') != text.npos;
-  };
-  std::size_t at = layout.inside;
-  for (const Layout& member : layout.members) {
-    const std::size_t content = member.style == Layout::Style::block ? member.inside : member.value;
-    if (has_hash(at, member.begin) || has_hash(member.mark, content) || holds_comment(text, member)) return true;
-    at = member.end;
-  }
-  return has_hash(at, layout.end);
-}
-
 /// Its functions throw a Refusal.
 class Patcher {
  public:
@@ -41,6 +26,17 @@ class Patcher {
 
   std::string patched(const Patch& patch) {
     for (const Edit& edit : patch) apply(edit);
+    return written();
+  }
+  /// The same changes again, but they reach no place that shares a value with a changed one.
+  std::string unshared() {
+    split_shared_values(out_.source, root_, content_);
+    return written();
+  }
+  const Datum& content() const { return content_; }
+
+ private:
+  std::string written() {
     const std::string_view source = out_.source;
     if (source.find("\r\n") != source.npos) out_.line_break = "\r\n";
     out_.may_break_lines = trimmed(source).find('\n') != source.npos || trimmed(source) == "{}";
@@ -48,9 +44,7 @@ class Patcher {
     write_value(out_, root_, content_, 0, {});
     return std::move(out_.text.append(source.substr(layout_.end)));
   }
-  Datum& content() { return content_; }
 
- private:
   void apply(const Edit& edit) {
     const bool removes = edit.kind == Edit::Kind::remove || !edit.value;
     const Datum* before = content_.find(edit.place);
@@ -67,7 +61,7 @@ class Patcher {
         return change_content(edit);
       }
       if (index == at->members.size() || (is_last && edit.kind == Edit::Kind::insert && !at->old->is_map)) {
-        const auto where = at->old->is_map ? place_for_field(*at, edit, is_last) : place;
+        const auto where = at->old->is_map ? behind_merges(*at, place_for_field(*at, edit, is_last)) : place;
         at->members.insert(where, {.key = steps[depth]});
         return change_content(edit);
       }
@@ -97,8 +91,7 @@ class Patcher {
     if (change.kind != Change::Kind::kept) return change.kind == Change::Kind::opened;
     if (change.old->style == Layout::Style::scalar) return false;
     if (!out_.plain) read_json_members(out_.source, *change.old);
-    change.kind = Change::Kind::opened;
-    for (Layout& member : change.old->members) change.members.push_back({Change::Kind::kept, &member, member.key, {}});
+    open_members(change);
     return true;
   }
 
@@ -119,6 +112,11 @@ class Patcher {
     const bool at_top =
         map.old->style == Layout::Style::block && !map.old->key.empty() && holds_value && edit.value.items.empty();
     return at_top ? map.members.begin() : map.members.end();
+  }
+
+  /// Some readers let a merge key override the fields before it.
+  static std::vector<Change>::iterator behind_merges(Change& map, std::vector<Change>::iterator place) {
+    return std::max(place, std::find_if(map.members.rbegin(), map.members.rend(), is_merge).base());
   }
 
   Output out_;
@@ -148,9 +146,12 @@ std::string patched_yaml(std::string_view text, const Patch& patch) {
   Patcher patcher({.source = text, .plain = yaml_scalar, .write_block = write_block}, std::move(layout),
                   std::move(*content));
   std::string patched = patcher.patched(patch);
-  forget_nulls(patcher.content());
-  if (only_document(patched) != patcher.content())
-    refuse(patch.front().place, "the change would reach other places too, as where an alias repeats this one");
+  Datum wanted = patcher.content();
+  forget_nulls(wanted);
+  if (only_document(patched) == wanted) return patched;
+  patched = patcher.unshared();
+  if (only_document(patched) != wanted)
+    refuse(patch.front().place, "found a value that cannot be changed without changing others; change it by hand");
   return patched;
 }
 

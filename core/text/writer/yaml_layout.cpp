@@ -58,8 +58,18 @@ class YamlLayoutReader {
     next();
   }
 
+  std::string name_in_event() const {
+    const yaml_char_t* name = nullptr;
+    if (event_.type == YAML_ALIAS_EVENT) name = event_.data.alias.anchor;
+    if (event_.type == YAML_SCALAR_EVENT) name = event_.data.scalar.anchor;
+    if (event_.type == YAML_SEQUENCE_START_EVENT) name = event_.data.sequence_start.anchor;
+    if (event_.type == YAML_MAPPING_START_EVENT) name = event_.data.mapping_start.anchor;
+    return name ? reinterpret_cast<const char*>(name) : "";
+  }
+
   /// Reads the value that begins with the current event.
   void read_value(Layout& layout) {
+    (event_.type == YAML_ALIAS_EVENT ? layout.alias : layout.anchor) = name_in_event();
     layout.value = position(event_.start_mark);
     layout.inside = layout.end = position(event_.end_mark);
     layout.is_map = event_.type == YAML_MAPPING_START_EVENT;
@@ -108,5 +118,19 @@ class YamlLayoutReader {
 }  // namespace
 
 Layout yaml_layout(std::string_view text) { return YamlLayoutReader(text).root(); }
+
+bool holds_comment(std::string_view text, const Layout& layout) {
+  if (layout.style == Layout::Style::scalar) return false;
+  const auto has_hash = [&](std::size_t from, std::size_t to) {
+    return text.substr(from, to - from).find('#') != text.npos;
+  };
+  std::size_t at = layout.inside;
+  for (const Layout& member : layout.members) {
+    const std::size_t content = member.style == Layout::Style::block ? member.inside : member.value;
+    if (has_hash(at, member.begin) || has_hash(member.mark, content) || holds_comment(text, member)) return true;
+    at = member.end;
+  }
+  return has_hash(at, layout.end);
+}
 
 }  // namespace netsplit::writer

@@ -9,6 +9,8 @@
 #include "core/protocols/kafka/properties/importer.h"
 #include "core/protocols/kafka/properties/lookup.h"
 #include "core/protocols/kafka/properties/translation.h"
+#include "core/text/document.h"
+#include "core/text/yaml_anchors.h"
 
 namespace netsplit::kafka {
 namespace {
@@ -27,11 +29,53 @@ void add_file_edit(Weakness& weakness, const std::string& file, LineEdit edit) {
     weakness.edits.push_back({file, std::move(edit)});
 }
 
+/// How many values differ. A list whose length differs counts as one. Compose's extensions, such as `x-common`, only hold anchors.
+std::size_t count_changes(const Datum& before, const Datum& after) {
+  if (before == after || after.key.starts_with("x-")) return 0;
+  if (before.shape != after.shape || before.items.empty() ||
+      (after.is_list() && before.items.size() != after.items.size()))
+    return 1;
+  std::size_t changes = 0;
+  for (std::size_t i = 0; i < after.items.size(); ++i)
+    changes += count_changes(after.is_map() ? before[after.items[i].key] : before.items[i], after.items[i]);
+  return changes;
+}
+
+/// How many parts like this one pass the test. Several do if they take their settings from one YAML anchor.
+template <class Test>
+std::size_t count_alike(std::span<const SettingsFile> parts, const SettingsFile& like, const Test& test) {
+  return static_cast<std::size_t>(std::count_if(parts.begin(), parts.end(), [&](const SettingsFile& part) {
+    return part.file == like.file && part.form == like.form && part.topic == like.topic &&
+           (part.owners == like.owners || (part.owners & like.owners) != 0) && test(part);
+  }));
+}
+
+std::size_t count_readers(std::span<const SettingsFile> parts, const SettingsFile& like, const Property& property) {
+  return std::max<std::size_t>(1, count_alike(parts, like, [&](const SettingsFile& part) {
+                                 const Property* own = find_property(part.properties, property.key);
+                                 return own && own->line == property.line;
+                               }));
+}
+
+/// Adds the edits of one setting, which is meant for so many parts. Adds none and returns false if an alias would repeat it elsewhere.
+bool add_unless_shared(Weakness& weakness, const UserFile& file, const std::vector<LineEdit>& edits,
+                       std::size_t parts) {
+  if (may_share_values(file.text)) {
+    const Document before = Document::lenient_yaml(file.text);
+    const Document after = Document::lenient_yaml(with_edits(file.text, edits));
+    if (!before.error && (after.error || count_changes(Datum::list(before.values), Datum::list(after.values)) > parts))
+      return false;
+  }
+  for (const LineEdit& edit : edits) add_file_edit(weakness, file.name, edit);
+  return true;
+}
+
 /// The line with another value after the key; empty if the value is not there. Of a variable, only the default changes.
 std::string with_other_value(std::string_view line, std::string_view key, std::string_view value) {
   std::size_t at = line.find(key);
   if (key.empty() || at == std::string_view::npos) return {};
   at = line.find_first_not_of("\"' \t=:", at + key.size());
+  if (at != std::string_view::npos && line[at] == '&') at = line.find_first_not_of("\"' \t", line.find(' ', at));
   if (at == std::string_view::npos || line[at] == '\\') return {};
   std::size_t end = std::min(line.size(), line.find_first_of("\"' \t,}]", at));
   const std::size_t mark = line.find_last_of(":-", end - 1);
@@ -113,8 +157,8 @@ bool UserSettings::replace(Place place, std::string_view value, Weakness& weakne
   std::string line =
       with_other_value(lines[property.line - 1], property.written.empty() ? property.key : property.written, value);
   if (line.empty()) return false;
-  add_file_edit(weakness, file.name, {property.line, 1, {std::move(line)}});
-  return true;
+  return add_unless_shared(weakness, file, {{property.line, 1, {std::move(line)}}},
+                           count_readers(inputs_.files, *place.part, property));
 }
 
 bool UserSettings::insert(const SettingsFile& part, std::string_view key, std::string_view value,
@@ -132,29 +176,31 @@ bool UserSettings::insert(const SettingsFile& part, std::string_view key, std::s
   // Maps and lists in braces have no line for each entry.
   if (!sibling.substr(begin).starts_with(opening.sibling)) return false;
   std::string indent(sibling.substr(0, std::min(begin, sibling.find_first_of("\"'"))));
+  const std::size_t parts =
+      count_alike(inputs_.files, part, [&](const SettingsFile& other) { return other.opening.line == opening.line; });
   if (part.form == FileForm::pod_variables) {
     if (indent.find('-') == std::string::npos) return false;
-    add_file_edit(weakness, file.name,
-                  {opening.line,
-                   0,
-                   {fmt::format("{}name: {}{}", indent, opening.prefix, variable_name(key)),
-                    fmt::format(R"({:{}}value: "{}")", "", indent.size(), value)}});
-    return true;
+    const LineEdit variable{opening.line,
+                            0,
+                            {fmt::format("{}name: {}{}", indent, opening.prefix, variable_name(key)),
+                             fmt::format(R"({:{}}value: "{}")", "", indent.size(), value)}};
+    return add_unless_shared(weakness, file, {variable}, parts);
   }
+  std::vector<LineEdit> edits;
   const bool compose = part.form == FileForm::compose;
   const bool assigns = part.form == FileForm::spring_properties || part.form == FileForm::config_map ||
                        indent.find('-') != std::string::npos;
   if (!opening.parent.empty()) {
-    add_file_edit(weakness, file.name, {opening.line, 0, {indent + opening.parent + ':'}});
+    edits.push_back({opening.line, 0, {indent + opening.parent + ':'}});
     indent += "  ";
   }
   const char* const quote = compose && !assigns && !is_digits(value) ? "\"" : "";
-  add_file_edit(weakness, file.name,
-                {opening.line,
-                 0,
-                 {fmt::format("{}{}{}{}{}{}{}", indent, opening.prefix, compose ? variable_name(key) : std::string(key),
-                              assigns ? "=" : ": ", quote, value, quote)}});
-  return true;
+  edits.push_back(
+      {opening.line,
+       0,
+       {fmt::format("{}{}{}{}{}{}{}", indent, opening.prefix, compose ? variable_name(key) : std::string(key),
+                    assigns ? "=" : ": ", quote, value, quote)}});
+  return add_unless_shared(weakness, file, edits, parts);
 }
 
 void UserSettings::change_one(const SettingName& name, std::string_view value, Weakness& weakness) const {
@@ -196,7 +242,10 @@ bool UserSettings::change_created_topic(const SettingName& name, std::string_vie
     if (line[at] == ':' && ++colons == 2 && (line[at + 1] == '1' || line[at + 1] == '2'))
       line.replace(at + 1, 1, value);
   }
-  if (line != lines[number - 1]) add_file_edit(weakness, files_[file]->name, {number, 1, {std::move(line)}});
+  const auto is_broker = [&](const SettingsFile& part) { return is_compose(part) && part.topic.empty(); };
+  if (line != lines[number - 1])
+    add_unless_shared(weakness, *files_[file], {{number, 1, {std::move(line)}}},
+                      static_cast<std::size_t>(std::count_if(inputs_.files.begin(), inputs_.files.end(), is_broker)));
   return true;
 }
 

@@ -10,22 +10,33 @@
 #include "core/text/patch.h"
 #include "core/text/plain_text.h"
 #include "core/text/yaml.h"
+#include "core/text/yaml_anchors.h"
 
 namespace netsplit::kubernetes::application {
 namespace {
 
-/// Narrows the text of a List in block style to the lines of one of its items.
+/// The lines of the item of a list in block style that begins in the first of these. Empty if none begins there.
+std::string item_in(std::span<const std::string_view> lines) {
+  const std::size_t dash = lines.empty() ? std::string_view::npos : lines[0].find_first_not_of(' ');
+  if (dash == std::string_view::npos || lines[0][dash] != '-') return {};
+  std::string item = fmt::format("{}\n", lines[0]);
+  for (const std::string_view line : lines.subspan(1)) {
+    if (const std::size_t indent = line.find_first_not_of(' '); indent <= dash && line[indent] != '#') break;
+    (item += line) += '\n';
+  }
+  return item;
+}
+
+/// Narrows the text of a List to one of its items, so that a patch need not read all. An item that shares values with others keeps
+/// the whole text, since the writer has to see all that a change would reach.
 void narrow_to_item(const Datum& object, std::size_t index, UserManifest& found) {
   const std::vector<std::string_view> lines = lines_of_file(found.text);
   const std::size_t first = std::max<std::size_t>(object.line, found.first_line) - found.first_line;
-  const std::size_t dash = first < lines.size() ? lines[first].find_first_not_of(' ') : std::string_view::npos;
-  if (dash == std::string_view::npos || lines[first][dash] != '-') {
+  std::string item = item_in(std::span(lines).subspan(std::min(first, lines.size())));
+  if (item.empty() || may_share_values(item, found.text)) {
     found.prefix = fmt::format("/items/{}", index);
     return;
   }
-  std::string item = fmt::format("{}\n", lines[first]);
-  for (std::size_t i = first + 1; i < lines.size() && lines[i].find_first_not_of(' ') > dash; ++i)
-    (item += lines[i]) += '\n';
   found.first_line += first;
   found.text = std::move(item);
 }
@@ -105,17 +116,8 @@ std::vector<Cursor> UserDocuments::all() const {
 
 std::optional<UserManifest> UserDocuments::manifest_of(const Entry* entry, const Ref& object) const {
   if (!entry || !entry->file) return std::nullopt;
-  UserManifest found{*entry->file, 1, {}, {}, {entry->object, object}};
-  for (std::string_view rest = *texts_.at(found.file); found.text.empty() && !rest.empty();) {
-    const std::string_view document = rest.substr(0, std::min(rest.find("\n---"), rest.size() - 1) + 1);
-    const std::size_t next =
-        found.first_line + static_cast<std::size_t>(std::count(document.begin(), document.end(), '\n'));
-    rest.remove_prefix(document.size());
-    if (entry->object.line < next || rest.empty())
-      found.text = document;
-    else
-      found.first_line = next;
-  }
+  const YamlDocumentText document = document_at_line(*texts_.at(*entry->file), entry->object.line);
+  UserManifest found{*entry->file, document.first_line, std::string(document.text), {}, {entry->object, object}};
   if (entry->item) narrow_to_item(entry->object, *entry->item, found);
   return found;
 }
