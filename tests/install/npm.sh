@@ -44,6 +44,8 @@ for from in "git+file://$root" "$root"/build/netsplit-*.tgz "git+file://$reposit
   grep -q "holds     Election Safety" "$work/said"
   status 1 bare npx netsplit run raft/figure_8_broken
   status 2 bare npx netsplit run no/such_scenario
+  status 2 bare npx netsplit run exercises/echo --set '/program/0/text=// Another script.'
+  status 1 bare npx netsplit run exercises/echo --set '/program/0/text=// Another script.' --allow-code
   status 2 bare npx netsplit serve --port x
   bare npx netsplit promql test "$root/tests/promql/rules" >"$work/tested"
 done
@@ -70,6 +72,9 @@ const own = { version: 1, title: "Mine", until: "2s", nodes: [{ name: "s1..s3", 
 assert.equal((await run(own)).hash, (await run(JSON.stringify(own))).hash);
 assert.notEqual((await run(own, { set: { "/nodes/0/name": "s1..s5" } })).hash, (await run(own)).hash);
 await assert.rejects(run({ ...own, nodes: [{ name: "s1", role: "raft.sever" }] }), /did you mean "raft.server"/);
+const scripted = { set: { "/program/0/text": "// Another script." } };
+await assert.rejects(run("exercises/echo", scripted), /allowCode: true/);
+assert.ok((await run("exercises/echo", { ...scripted, allowCode: true })).claims.length > 0);
 const server = await serve();
 assert.match(await (await fetch(server.address)).text(), /<canvas/);
 await server.close();

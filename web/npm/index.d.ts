@@ -41,6 +41,8 @@ export interface RunOptions {
   mutation?: string;
   /** Other values of the scenario's fields, by their paths: { "/nodes/0/config/lease": "2s" }. */
   set?: Record<string, unknown>;
+  /** Lets Node.js run a script that comes in the scenario or link. Only for authors whom you trust. A browser needs no permission. */
+  allowCode?: boolean;
 }
 
 /**

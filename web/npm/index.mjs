@@ -34,16 +34,20 @@ function program(words) {
 }
 
 /** @type {typeof import("./index.d.ts").run} */
-export async function run(what, { seed, until, mutation, set = {} } = {}) {
+export async function run(what, { seed, until, mutation, set = {}, allowCode = false } = {}) {
   const options = Object.entries({ seed, until, mutation }).flatMap(([name, value]) => value === undefined ? [] : [`--${name}=${value}`]);
   for (const [path, value] of Object.entries(set)) options.push(`--set=${path}=${typeof value === "string" ? value : JSON.stringify(value)}`);
+  if (allowCode === true) options.push("--allow-code");
   const text = typeof what === "object" ? JSON.stringify(what) : what.trimStart().startsWith("{") ? what : undefined;
   const folder = text === undefined ? undefined : await mkdtemp(join(tmpdir(), "netsplit-"));
   try {
     const file = folder && join(folder, "scenario.json");
     if (file) await writeFile(file, /** @type {string} */ (text));
     const { status, said, complaint } = await program(["run", "--format=json", ...options, "--", file ?? /** @type {string} */ (what)]);
-    if (status !== 0 && status !== 1) throw new Error((file ? complaint.replaceAll(file, "scenario") : complaint).trim() || `netsplit ended with status ${status}`);
+    if (status !== 0 && status !== 1) {
+      const message = (file ? complaint.replaceAll(file, "scenario") : complaint).replaceAll("--allow-code", "the option allowCode: true");
+      throw new Error(message.trim() || `netsplit ended with status ${status}`);
+    }
     return JSON.parse(said);
   } finally {
     if (folder) await rm(folder, { recursive: true });

@@ -81,7 +81,7 @@ void program_fields(Fields& f, Scenario& scenario) {
       "The task that the page shows beside the program, which is its starter code.");
   f.list(
       "program", script::kMostFiles, [&](Fields& g) { source_file_fields(g, program.files); },
-      "The files of your own code, the main one first. Natively it runs only with `--allow-code`.");
+      "The files of your own code, the main one first. Outside the browser it runs only with `--allow-code`.");
   f.text("recording", program.recording, kLongestScenario,
          "In place of a program: what real processes printed. `netsplit test` writes it.");
   if (!f.reading() || (program.files.empty() && program.recording.empty() && !program.exercise)) return;
