@@ -8,6 +8,7 @@
 #include <set>
 
 #include "core/mesh/reading/documents.h"
+#include "core/mesh/reading/stand_ins.h"
 #include "core/protocols/importer.h"
 #include "core/text/cursor.h"
 #include "core/text/plain_text.h"
@@ -189,6 +190,7 @@ std::string demonstration_scenario(std::span<const std::string> files, const mes
   Datum objects = Datum::list();
   for (const Datum& document : *documents)
     if (is_needed(document, shown)) objects.add({}, document);
+  for (mesh::HttpRequest& request : shown.requests) mesh::put_stand_ins(request, objects);
   std::string space = shown.path[0].service.space;
   if (is_about_endpoints(shown)) {
     space = finding.origin.space;  // A DestinationRule may hold only for callers in its own namespace.

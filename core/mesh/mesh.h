@@ -31,6 +31,8 @@ struct ReadOptions {
   bool lists_refusals = false;
   /// The proxy of a workload that no mark is for, if the user has stated it.
   std::optional<DataPlane> unmarked = {};
+  /// Rules have the values that a scenario keeps of them (reading/stand_ins.h).
+  bool has_stand_ins = false;
 };
 
 /// From the values that the user has given to the assumptions `mesh-product` and `sidecars`.

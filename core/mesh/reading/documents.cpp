@@ -7,6 +7,7 @@
 
 #include "core/mesh/reading/reading.h"
 #include "core/mesh/reading/schema.h"
+#include "core/mesh/reading/stand_ins.h"
 #include "core/text/document.h"
 #include "core/text/plain_text.h"
 
@@ -131,7 +132,7 @@ bool is_service_or_namespace(const Document& document) {
   return is_one_of(document.origin.kind, "Service Namespace") && document.root()["apiVersion"].text("v1") == "v1";
 }
 
-std::vector<Document> load_documents(std::span<const std::string> files, bool keeps_secrets,
+std::vector<Document> load_documents(std::span<const std::string> files, const ReadOptions& options,
                                      std::vector<Remark>& refusals) {
   std::vector<Document> documents;
   std::map<std::tuple<Kind, bool, std::string, std::string, std::string>, std::size_t> places;
@@ -153,7 +154,8 @@ std::vector<Document> load_documents(std::span<const std::string> files, bool ke
       documents[place->second] = std::move(document);
     }
   }
-  remove_secrets(documents, keeps_secrets);
+  if (options.has_stand_ins) put_stand_ins(documents);
+  remove_secrets(documents, options.keeps_secrets);
   return documents;
 }
 
@@ -193,7 +195,7 @@ std::variant<std::vector<Datum>, ReadError> documents_to_keep(std::span<const st
   if (const auto mesh = Mesh::read(files); std::holds_alternative<ReadError>(mesh)) return std::get<ReadError>(mesh);
   std::vector<Remark> refusals;
   std::vector<Datum> kept;
-  for (Document& document : load_documents(files, false, refusals)) {
+  for (Document& document : load_documents(files, {.has_stand_ins = true}, refusals)) {
     if (document.kind == Kind::manifest && !is_service_or_namespace(document)) continue;
     remove_redirect_targets(document.yaml);
     kept.push_back(std::move(document.yaml));

@@ -19,7 +19,7 @@ Marks marks_in(std::string_view file);
 
 /// The mesh objects of the files, and of Namespaces and Services only what a mesh reads. Values without
 /// effect are removed, since they may be secrets. Mesh::read gives the same answers and caveats for these as for the files.
-/// Workloads and the targets of redirects are left out.
+/// Workloads and the targets of redirects are left out, and values that rules match have stand-ins (stand_ins.h).
 std::variant<std::vector<Datum>, ReadError> documents_to_keep(std::span<const std::string> files);
 
 /// Replaces the segments of a path that look like generated keys.

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "core/k8s/workloads.h"
+#include "core/mesh/mesh.h"
 #include "core/mesh/objects.h"
 
 // The steps of Mesh::read. Each fills a part of Objects.
@@ -21,7 +22,7 @@ ReadError error_of(const Remark& refusal);
 
 /// The objects of the files that matter to a mesh, in the order of the files, and each name once. Mesh objects have been checked,
 /// and have lost the values that decide nothing.
-std::vector<Document> load_documents(std::span<const std::string> files, bool keeps_secrets,
+std::vector<Document> load_documents(std::span<const std::string> files, const ReadOptions& options,
                                      std::vector<Remark>& refusals);
 /// Removes from mesh objects, Namespaces and Services what may be a secret or decides nothing.
 void remove_secrets(std::vector<Document>& documents, bool keeps_secrets);
@@ -29,6 +30,12 @@ void remove_secrets(std::vector<Document>& documents, bool keeps_secrets);
 void remove_redirect_targets(Datum& value);
 /// Whether a header or a query parameter with this name usually carries a credential.
 bool is_secret_name(std::string_view name);
+/// Whatever header has it: a generated key, a bearer's token, a login, or a parameter that is named like a secret.
+bool looks_secret(const Datum& value);
+/// In lower case. An entry of `headers` or `set` is a member of a map in Istio, and has a `name` in the Gateway API.
+std::string entry_name(const Datum& entry);
+/// In lower case, of a policy's key such as `request.headers[X-Plan]`. Empty for a key of another kind.
+std::string header_in_key(std::string_view key);
 bool is_service_or_namespace(const Document& document);
 
 std::vector<StrayMark> find_stray_marks(const Document& manifest);

@@ -6,6 +6,7 @@
 #include "core/base/ascii.h"
 #include "core/mesh/reading/documents.h"
 #include "core/mesh/reading/reading.h"
+#include "core/mesh/reading/stand_ins.h"
 #include "core/text/credentials.h"
 
 namespace netsplit::mesh {
@@ -13,32 +14,21 @@ namespace {
 
 constexpr std::string_view kHeaderKey = "request.headers[";
 
-/// An entry of `headers` or `set` is a member of a map in Istio, and has a `name` in the Gateway API.
-std::string entry_name(const Datum& entry) {
-  return lower_case(entry.key.empty() ? Cursor(entry)["name"].text() : entry.key);
-}
-
 void keep_only(Datum& map, std::string_view keys) {
   std::erase_if(map.items, [&](const Datum& item) { return !is_one_of(item.key, keys); });
 }
 
-/// Patterns that only ask whether there is a credential stay.
+/// Stand-ins stay, and so do patterns that only ask whether there is a credential.
 void hide(Datum& value) {
-  if (value.shape == Datum::Shape::text && !is_one_of(value.text, "* .* .+ Bearer Basic Bearer* Bearer.*") &&
-      value.text != "Bearer " && value.text != "Bearer *" && value.text != "Bearer .*")
+  if (value.shape == Datum::Shape::text && !is_stand_in(value.text) &&
+      !is_one_of(value.text, "* .* .+ Bearer Basic Bearer* Bearer.*") && value.text != "Bearer " &&
+      value.text != "Bearer *" && value.text != "Bearer .*")
     value.text = kNotKept;
   for (Datum& item : value.items)
     if (!is_one_of(item.key, "name type key")) hide(item);
 }
 
 bool has_key(std::string_view text) { return has_generated_key(text, 16); }
-
-/// Whatever header has it: a generated key, a bearer's token, a login, or a parameter that is named like a secret.
-bool looks_secret(const Datum& value) {
-  return has_key(value.text) || contains_any(lower_case(value.text), {"bearer "}) ||
-         without_credentials(value.text) != value.text ||
-         std::any_of(value.items.begin(), value.items.end(), looks_secret);
-}
 
 /// A query decides nothing after the route is chosen, and may carry a key.
 void remove_query(Datum& path) {
@@ -60,9 +50,8 @@ class SecretRemover {
   /// Collects the names of the headers and labels that rules look at.
   void learn(const Datum& value) {
     if (value.key == "httpHeaderName" || value.key == "key") {
-      const std::string name = lower_case(value.text);
-      deciding_.insert(
-          name.starts_with(kHeaderKey) ? name.substr(kHeaderKey.size(), name.size() - kHeaderKey.size() - 1) : name);
+      const std::string header = header_in_key(value.text);
+      deciding_.insert(header.empty() ? lower_case(value.text) : header);
     }
     for (const Datum& item : value.items) {
       if (is_one_of(value.key, "headers withoutHeaders matchLabels")) deciding_.insert(entry_name(item));
@@ -144,6 +133,21 @@ class SecretRemover {
 };
 
 }  // namespace
+
+std::string entry_name(const Datum& entry) {
+  return lower_case(entry.key.empty() ? Cursor(entry)["name"].text() : entry.key);
+}
+
+std::string header_in_key(std::string_view key) {
+  return key.starts_with(kHeaderKey) ? lower_case(key.substr(kHeaderKey.size(), key.size() - kHeaderKey.size() - 1))
+                                     : "";
+}
+
+bool looks_secret(const Datum& value) {
+  return has_key(value.text) || contains_any(lower_case(value.text), {"bearer "}) ||
+         without_credentials(value.text) != value.text ||
+         std::any_of(value.items.begin(), value.items.end(), looks_secret);
+}
 
 std::string without_keys(std::string path) {
   for (std::size_t at = 0; at < path.size();) {

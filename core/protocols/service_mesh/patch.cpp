@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/mesh/reading/node.h"
+#include "core/mesh/reading/stand_ins.h"
 #include "core/text/json_text.h"
 
 namespace netsplit::service_mesh {
@@ -43,7 +44,9 @@ void write_changes(const Datum& before, const Datum& after, const std::string& i
 std::vector<std::string> patch_of(const Datum& before, const Datum& after) {
   std::vector<std::string> lines;
   write_changes(before, after, {}, lines);
-  const auto overwrites = [](const std::string& line) { return line.find(mesh::kNotKept) != std::string::npos; };
+  const auto overwrites = [](const std::string& line) {
+    return line.find(mesh::kNotKept) != std::string::npos || mesh::mentions_stand_in(line);
+  };
   if (std::none_of(lines.begin(), lines.end(), overwrites)) return lines;
   const std::string_view space = text_at(before, "/metadata/namespace");
   lines = {fmt::format("# for kubectl patch --type json: {} {}/{}", text_at(before, "/kind"),
