@@ -4,10 +4,12 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <set>
 
 #include "core/cli/files.h"
 #include "core/cli/output.h"
 #include "core/cli/program.h"
+#include "core/cli/project.h"
 #include "core/cli/traces.h"
 #include "core/edit/draft.h"
 #include "core/edit/load.h"
@@ -29,7 +31,9 @@ constexpr std::string_view kOtherInputEndings[] = {".yaml", ".yml", ".json", ".p
 std::optional<std::string> regular_file_text(const std::string& path) {
   std::error_code unknown;
   if (path == kStandardInput || !std::filesystem::is_regular_file(path, unknown)) return std::nullopt;
-  auto decoded = decode_text(read_file(path, kLongestYaml).value_or(""));
+  std::optional<std::string> bytes = read_file(path, kLongestYaml);
+  if (!bytes) return std::nullopt;
+  auto decoded = decode_text(*std::move(bytes));
   auto* text = std::get_if<std::string>(&decoded);
   return text ? std::optional(std::move(*text)) : std::nullopt;
 }
@@ -119,7 +123,11 @@ std::optional<DrawnInput> draw_input(const InputArguments& arguments, std::span<
   const bool is_preferred =
       is_asked || arguments.draws == Draws::if_possible || arguments.load > 0 || !arguments.kills.empty();
   DrawingArguments sorted;
-  sorted.files.read = &regular_file_text;
+  std::set<std::string> outside;
+  sorted.files.read = [&outside](const std::string& path) {
+    if (is_outside_project(path)) outside.insert(path);
+    return regular_file_text(path);
+  };
   sorted.files.overrides = {overrides.begin(), overrides.end()};
   for (const std::string& word : arguments.words)
     if (is_link_or_name(word))
@@ -152,6 +160,8 @@ std::optional<DrawnInput> draw_input(const InputArguments& arguments, std::span<
   if (!is_asked && !is_needed && !sorted.files.compose.empty() && !(drawing && drawing->has_own_service))
     return std::nullopt;
   if (const auto* error = std::get_if<FileError>(&imported)) throw BadArgument{error->where.file, error->input_error()};
+  for (const std::string& path : outside)
+    input.notes.push_back(fmt::format("skipped: {}: {}", one_line(path, 200), kOutsideProject));
   input.scenario = printed(drawing->scenario);
   input.assumed = std::move(drawing->assumed);
   input.notes.push_back(fmt::format("taken: a drawing of {} and {}", traces::counted(drawing->parts, "part"),

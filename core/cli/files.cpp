@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/base/ascii.h"
+#include "core/cli/project.h"
 #include "core/formats/input_kind.h"
 #include "core/text/text_encoding.h"
 #include "core/text/yaml.h"
@@ -18,7 +19,13 @@ namespace {
 std::mutex read_paths_mutex;
 std::vector<std::string> read_paths;
 
+bool is_forbidden(const std::string& path) { return path != kStandardInput && is_outside_project(path); }
+
 }  // namespace
+
+File open_input(const std::string& path) {
+  return {is_outside_project(path) ? nullptr : std::fopen(path.c_str(), "rb"), &std::fclose};
+}
 
 std::optional<std::string> read_file(const std::string& path, std::size_t most) {
   {
@@ -33,6 +40,7 @@ std::optional<InputError> never_read(const std::string& path) {
   constexpr std::string_view kDataEndings[] = {".json", ".yaml", ".yml"};
   std::error_code unknown;
   const UnsupportedFile* kind = nullptr;
+  if (is_forbidden(path)) return std::nullopt;
   if (std::filesystem::is_regular_file(path, unknown)) {
     const auto decoded = decode_text(peek_file(path, kLongestYaml).value_or(""));
     const auto* text = std::get_if<std::string>(&decoded);
@@ -52,6 +60,10 @@ bool was_read(const std::string& path) {
 }
 
 std::optional<std::string> peek_file(const std::string& path, std::size_t most) {
+  return is_forbidden(path) ? std::nullopt : peek_any_file(path, most);
+}
+
+std::optional<std::string> peek_any_file(const std::string& path, std::size_t most) {
   const bool piped = path == kStandardInput;
   const File opened(piped ? nullptr : std::fopen(path.c_str(), "rb"), &std::fclose);
   std::FILE* const file = piped ? stdin : opened.get();
@@ -73,6 +85,7 @@ std::optional<std::string> peek_file(const std::string& path, std::size_t most) 
 
 std::string why_unreadable(const std::string& path) {
   if (!path_exists(path)) return "there is no such file";
+  if (is_forbidden(path)) return std::string(kOutsideProject);
   return is_folder(path) ? "this is a folder, not a file" : "this file cannot be read";
 }
 
@@ -101,6 +114,7 @@ bool has_ending(std::string_view path, std::span<const std::string_view> endings
 }
 
 FolderListing list_folder(const std::string& folder, std::span<const std::string_view> endings) {
+  if (is_folder(folder) && is_outside_project(folder)) return {{folder}, {}};
   FolderListing listing;
   std::error_code error;
   for (std::filesystem::directory_iterator entry(folder, error), end; !error && entry != end; entry.increment(error)) {

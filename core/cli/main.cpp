@@ -2,10 +2,12 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/code_permission.h"
 #include "core/cli/arguments.h"
 #include "core/cli/drawn_input.h"
 #include "core/cli/help.h"
 #include "core/cli/lesson.h"
+#include "core/cli/options.h"
 #include "core/cli/output.h"
 #include "core/cli/traces.h"
 #include "core/scenario/settings.h"
@@ -236,6 +238,7 @@ int dispatch(const CLI::App& app, Arguments& a) {
 }  // namespace netsplit::cli
 
 int main(int argc, char** argv) {
+  netsplit::assume_no_sandbox();
   CLI::App app("Netsplit: a playground for distributed systems", "netsplit");
   app.footer(
       "Exit status: 0 the claims hold; 1 a claim is violated, a link gives another run, your workloads never start, or "
@@ -254,6 +257,7 @@ int main(int argc, char** argv) {
     } catch (const CLI::ParseError& error) {
       return app.exit(error) == 0 ? 0 : netsplit::cli::kBadInput;
     }
+    netsplit::cli::open_typed_projects(app);
     return netsplit::cli::dispatch(app, arguments);
   });
 }

@@ -1,10 +1,24 @@
 #include "core/cli/options.h"
 
 #include "core/base/code_permission.h"
+#include "core/cli/files.h"
+#include "core/cli/project.h"
 #include "core/protocols/importer.h"
 #include "core/search/sweep/sweep_plan.h"
+#include "core/text/plain_text.h"
+#include "core/text/words.h"
 
 namespace netsplit::cli {
+namespace {
+
+/// An output opens no project, and neither does a value that only looks like a path, as in `--path /`.
+bool names_inputs(const CLI::Option& option) {
+  if (option.get_positional() || is_one_of(option.get_name(), "--design --exercise --homework --script")) return true;
+  return contains_any(option.get_type_name(), {"FILE", "PATH"}) &&
+         !is_one_of(option.get_name(), "--export-tests --fix");
+}
+
+}  // namespace
 
 CLI::Option* add_input(CLI::App& app, InputArguments& input, std::vector<std::string>& settings,
                        const std::string& doc) {
@@ -32,6 +46,17 @@ void add_allow_code(CLI::App& app) {
   app.add_flag_callback(
       "--allow-code", [] { allow_code(); },
       "Run JavaScript that comes with the input. Only for authors whom you trust");
+}
+
+void open_typed_projects(const CLI::App& app) {
+  std::vector<std::string> words = app.remaining();
+  for (const CLI::Option* option : app.get_options())
+    if (names_inputs(*option)) words.insert(words.end(), option->results().begin(), option->results().end());
+  for (const std::string& word : words)
+    // Some options take LEVEL=PATH.
+    if (const std::string path = path_exists(word) ? word : word.substr(word.find('=') + 1); path_exists(path))
+      open_project_of(path);
+  for (const CLI::App* command : app.get_subcommands()) open_typed_projects(*command);
 }
 
 void add_require(CLI::App& app, search::Require& require) {

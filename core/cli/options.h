@@ -40,6 +40,8 @@ CLI::Option* add_input(
 void add_set(CLI::App& app, std::vector<std::string>& settings);
 void add_assume(CLI::App& app, std::vector<std::string>& assumptions);
 void add_allow_code(CLI::App& app);
+/// Opens the project (project.h) of each input among the parsed arguments. Until then, no file can be read.
+void open_typed_projects(const CLI::App& app);
 void add_require(CLI::App& app, search::Require& require);
 void add_jobs(CLI::App& app, unsigned& jobs);
 /// --format with text, json and these others; and --json.

@@ -75,7 +75,7 @@ std::optional<InputError> refusal_to_replace(const std::string& path, const Outp
   if (!kind.recognises) return InputError{"", "this file cannot be created: it must be new; name another file"};
   if (access(path.c_str(), R_OK | W_OK) != 0) return last_write_error();
   // The dot keeps a file that is named "-" from standing for standard input.
-  const std::optional<std::string> start = peek_file((fs::path(".") / path).string(), kStartBytes);
+  const std::optional<std::string> start = peek_any_file((fs::path(".") / path).string(), kStartBytes);
   if (start && kind.recognises(path, *start)) return std::nullopt;
   return InputError{
       "", fmt::format("found a file of another kind, which is left as it is; expected a new file or {}", kind.name)};

@@ -9,6 +9,7 @@
 
 #include "core/cli/output.h"
 #include "core/cli/program.h"
+#include "core/cli/project.h"
 #include "core/promql/rules/file_kind.h"
 #include "core/promql/rules/unit_test.h"
 #include "core/promql/test_file.h"
@@ -89,6 +90,7 @@ std::vector<rules::RuleGroup> load_rule_files(const rules::UnitTestFile& tests, 
   for (const rules::TextInFile& pattern : tests.rule_files) {
     std::string subject = (folder / pattern.text).string();
     try {
+      if (is_outside_project(subject)) throw rules::FileError{std::string(kOutsideProject)};
       const std::vector<std::string> paths = glob_files(folder, pattern.text);
       if (paths.empty())
         throw rules::FileError{is_folder(subject) ? why_unreadable(subject)

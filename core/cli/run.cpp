@@ -17,6 +17,7 @@
 #include "core/cli/output.h"
 #include "core/cli/program.h"
 #include "core/cli/progress.h"
+#include "core/link/own_contents.h"
 #include "core/link/verification.h"
 #include "core/scenario/document/document.h"
 #include "core/search/decisive_defaults.h"
@@ -320,6 +321,9 @@ int print_link(const Input& what, const LoadOptions& load) {
   link.identify(run.world());
   const std::string text = encode_link(link, scenario);
   if (text.empty()) return bad_input(what, {"", "the scenario is too long for a link"});
+  for (const OwnContent& content : own_contents(scenario))
+    complain(fmt::format("note: whoever gets this link can read {}{}{}\n", content.what,
+                         content.files.empty() ? "" : ": ", content.files));
   if (const auto ids = own_aws_ids(scenario.text); !ids.empty())
     complain(
         fmt::format("note: whoever gets this link can read your AWS account ids and ARNs, such as {} ({} in all)\n",

@@ -33,7 +33,7 @@ std::optional<InputError> read_trace_file(const TraceFile& file, traces::SpanSet
   if (file.text && file.text->size() <= kLongestYaml) return traces::read_spans(*file.text, name, set);
   if (std::error_code unknown; file.text && !piped && !std::filesystem::is_regular_file(file.path, unknown))
     return InputError{"", "found more traces in a pipe than this command can take from one; use netsplit import"};
-  const File opened(piped ? nullptr : std::fopen(file.path.c_str(), "rb"), &std::fclose);
+  const File opened = piped ? File(nullptr, &std::fclose) : open_input(file.path);
   std::FILE* const stream = piped ? stdin : opened.get();
   if (!stream) return InputError{"", why_unreadable(file.path)};
   std::string buffer(kTracePieceBytes, '\0');

@@ -47,6 +47,8 @@ struct FileOption {
 
   std::string_view name;
   Form form = Form::lines;
+  /// What the reader of a link learns of such files, as a noun phrase for the table of words.
+  const char* shared;
   /// Looks at a loaded scenario, so that it also covers what was written there by hand or came in a link.
   IgnoredInput (*ignored)(const Datum& scenario, std::span<const Role> roles);
 

@@ -4,6 +4,7 @@
 #include <utility>
 #include "core/base/leading_number.h"
 #include "core/lesson/moves.h"
+#include "core/link/own_contents.h"
 #include "core/text/json_text.h"
 #include "web/base/built_in.h"
 #include "web/base/words.h"
@@ -118,6 +119,9 @@ void Sharer::share() {
     if (std::holds_alternative<command::Tell>(placed.command))
       carried += quoted_json(tell(run_.timeline(), placed.command));
   warnings_ = {aws_view::warning_of_ids(carried)};
+  for (const OwnContent& content : own_contents(run_.scenario()))
+    warnings_.push_back(content.files.empty() ? trf("The link holds {}.", tr(content.what))
+                                              : trf("The link holds {}: {}.", tr(content.what), content.files));
   if (screen_.tools().holds_aws_files())
     warnings_.emplace_back(tr(
         "Your AWS files stay in this page, since templates may hold secrets. No link, embed or saved run has them."));

@@ -5,6 +5,7 @@
 #include <system_error>
 
 #include "core/cli/check/check.h"
+#include "core/cli/project.h"
 #include "core/formats/history_folder.h"
 #include "core/text/plain_text.h"
 
@@ -25,7 +26,7 @@ void list_files(const fs::path& folder, const std::string& prefix, std::vector<s
     std::error_code unknown;
     if (entry->is_regular_file(unknown))
       paths.push_back(name);
-    else if (prefix.empty() && entry->is_directory(unknown))
+    else if (prefix.empty() && entry->is_directory(unknown) && !is_outside_project(entry->path().string()))
       list_files(entry->path(), name + '/', paths);
   }
 }
@@ -75,7 +76,7 @@ Expected<HistorySource> open_folder(const std::string& folder) {
 
 Expected<HistorySource> open_history(const std::string& path) {
   std::error_code unknown;
-  if (fs::is_directory(path, unknown)) return open_folder(path);
+  if (fs::is_directory(path, unknown) && !is_outside_project(path)) return open_folder(path);
   auto bytes = read_part(path, kLongestHistory);
   if (auto* error = std::get_if<InputError>(&bytes)) return std::move(*error);
   auto read = read_history_file({fs::path(path).filename().string(), std::move(std::get<std::string>(bytes))});

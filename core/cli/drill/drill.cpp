@@ -16,6 +16,7 @@
 #include "core/cli/output_file.h"
 #include "core/cli/program.h"
 #include "core/cli/progress.h"
+#include "core/cli/project.h"
 #include "core/cli/stop.h"
 #include "core/cli/sweep/sweep_session.h"
 #include "core/search/drill/drill.h"
@@ -244,7 +245,7 @@ int print_drill_report(const DrillRequest& request, const drill::Report& report,
   if (request.fix == kStandardInput)
     print(report.diff);
   else if (request.format == "json")
-    print(drill::report_json(report, request.fix.empty() ? drill::ShownDiff::redacted : drill::ShownDiff::full));
+    print(drill::report_json(report));
   else if (request.format == "markdown")
     print(drill_markdown(report, request.page, request.verbose));
   else if (request.format == "junit")
@@ -343,6 +344,7 @@ int run_drill(const DrillRequest& request, const DrillWork& work, bool quiet) {
   std::vector<std::string> notes, warnings;
   std::string risks_text;
   std::optional<drill::Sources> sources = read_drill_sources(request, notes, warnings);
+  open_project_of(risks_path(request));  // After the sources, which it must not let into the working directory.
   std::optional<drill::AcceptedRisks> risks = sources ? accepted_risks(request, risks_text) : std::nullopt;
   if (!risks) return kBadInput;
   if (const auto error = writes_diff_file(request) ? check_output(request.fix, kDiffFile) : std::nullopt)

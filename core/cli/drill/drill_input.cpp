@@ -12,6 +12,7 @@
 #include "core/cli/folder_file.h"
 #include "core/cli/output.h"
 #include "core/cli/program.h"
+#include "core/cli/project.h"
 #include "core/cli/traces.h"
 #include "core/scenario/document/document.h"
 #include "core/scenario/settings.h"
@@ -123,7 +124,7 @@ class SourceReader {
   std::optional<BadDrillInput> unsupported;  ///< The first file that was left out and is of a well-known kind.
 
   void add(const std::string& word) {
-    if (is_folder(word)) return add_folder(word);
+    if (is_folder(word) && !is_outside_project(word)) return add_folder(word);
     if (path_exists(word)) return add_file(word, false);
     auto opened = open_source({.named = word}, {}, InputNotes::quiet);
     if (const auto* error = std::get_if<InputError>(&opened)) throw BadDrillInput{one_line(word, 80), *error};
@@ -157,7 +158,9 @@ class SourceReader {
                                    repository.sets[0].command}};
     for (const std::string& path : paths) {
       if (repository.parts.contains(path) || is_option_file(path)) continue;
-      if (has_ending(path, kDrillEndings) || (has_ending(path, kOtherEndings) && is_surely_input(path)))
+      if (is_outside_project(path) && (is_folder(path) || has_ending(path, kDrillEndings)))
+        sources.unjudged.emplace(path, fmt::format("{}: {}; or add --exclude", path, kOutsideProject));
+      else if (has_ending(path, kDrillEndings) || (has_ending(path, kOtherEndings) && is_surely_input(path)))
         add_found_file(path, is_repository);
       else if (const UnsupportedFile* kind = unsupported_file(path, {}); kind || !is_repository)
         leave_out(name_in_reports(path), kind);

@@ -53,7 +53,7 @@ void open_many_files() {
 
 /// Parts are read twice, so standard input is copied to a temporary file.
 File open_part(const std::string& name) {
-  if (name != kStandardInput) return {std::fopen(name.c_str(), "rb"), &std::fclose};
+  if (name != kStandardInput) return open_input(name);
   File copy(std::tmpfile(), &std::fclose);
   std::array<char, 1 << 16> bytes{};
   for (std::size_t got = 1; copy && got > 0;) {

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "core/cli/drill/drill.h"
+#include "core/cli/options.h"
 #include "core/cli/program.h"
 #include "core/cli/stop.h"
 #include "core/cli/sweep/sweep.h"
@@ -236,6 +237,7 @@ int main_of_rank(int argc, char** argv) {
     if (rank > 0) return kClaimsHold;
     return app.exit(error) == 0 ? 0 : kBadInput;
   }
+  open_typed_projects(app);
   if (drills) return drill_on_ranks(drill_request, rank, ranks);
   return rank == 0 ? lead(request, ranks) : follow();
 }

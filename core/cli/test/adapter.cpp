@@ -18,7 +18,7 @@ namespace {
 
 std::string first_bytes_of_program(const std::string& path) {
   std::error_code unknown;
-  return std::filesystem::is_regular_file(path, unknown) ? peek_file(path, 8192).value_or("") : "";
+  return std::filesystem::is_regular_file(path, unknown) ? peek_any_file(path, 8192).value_or("") : "";
 }
 
 /// Go's linker puts its build id near the start, in an ELF note of type 4 with the name "Go".

@@ -29,7 +29,7 @@ std::uint64_t inode_of(const fs::path& path) {
 
 std::string content_of(const fs::path& path) {
   constexpr std::size_t kLargestFile = std::size_t{256} << 20;
-  std::optional<std::string> content = peek_file(path.string(), kLargestFile);
+  std::optional<std::string> content = peek_any_file(path.string(), kLargestFile);
   if (!content || content->size() > kLargestFile) throw_file_error(path, content ? EFBIG : errno);
   return *std::move(content);
 }

@@ -206,7 +206,7 @@ Duration Process::time_starved() const {
     if (!pid || getpgid(static_cast<pid_t>(*pid)) != pid_) continue;
     for (fs::directory_iterator thread(process->path() / "task", gone); thread != fs::end(thread);
          thread.increment(gone)) {
-      const std::string numbers = peek_file((thread->path() / "schedstat").string(), 200).value_or("");
+      const std::string numbers = peek_any_file((thread->path() / "schedstat").string(), 200).value_or("");
       if (const std::vector<std::string_view> times = words_in(numbers, " "); times.size() > 1)
         longest = std::max(longest, Duration{parse_integer(times[1]).value_or(0)});
     }

@@ -183,7 +183,7 @@ TestReport test_binary(const TestRequest& request, const ScenarioDocument& test,
 /// The file's text if it is a recording. Refuses one of a newer release, so that it is not replaced.
 std::optional<std::string> saved_recording(const std::string& path) {
   if (std::error_code unknown; !std::filesystem::is_regular_file(path, unknown)) return std::nullopt;
-  std::string text = peek_file((std::filesystem::path(".") / path).string(), kLongestScenario).value_or("");
+  std::string text = peek_any_file((std::filesystem::path(".") / path).string(), kLongestScenario).value_or("");
   const auto parsed = JsonTree::parse(text);
   const auto* tree = std::get_if<JsonTree>(&parsed);
   const std::optional<Json> recording = tree ? json_field(tree->root(), "recording") : std::nullopt;
@@ -195,7 +195,7 @@ std::optional<std::string> saved_recording(const std::string& path) {
 /// A race of real processes may not come again, so a failure is worth more than a later run that went better.
 /// A file that cannot be replayed may be such a failure.
 bool holds_worse_run(const std::string& path, Status status) {
-  if (status == Status::violated || peek_file(path, 1).value_or("").empty()) return false;
+  if (status == Status::violated || peek_any_file(path, 1).value_or("").empty()) return false;
   const auto loaded = load_scenario(saved_recording(path).value_or(""), path);
   const auto* saved = std::get_if<Scenario>(&loaded);
   return !saved || search::test_seed(*saved, saved->seed).status > status;

@@ -178,6 +178,7 @@ IgnoredInput ignored_in_configs(const Datum& scenario, std::span<const Role> rol
 constexpr FileOption kConfigFileOption{
     .name = kFileOption,
     .form = FileOption::Form::documents,
+    .shared = told_as("your alert routing, with the names of its receivers and the values that it matches"),
     .ignored = &ignored_in_configs,
 };
 

@@ -79,6 +79,7 @@ IgnoredInput ignored_in_cloud(const Datum&, std::span<const Role> roles) {
 constexpr FileOption kIamFileOption{
     .name = "aws",
     .form = FileOption::Form::documents,
+    .shared = told_as("your IAM policies, with the values of their conditions"),
     .ignored = &ignored_in_cloud,
 };
 

@@ -71,6 +71,7 @@ IgnoredInput ignored_in_dashboards(const Datum&, std::span<const Role> roles) {
 constexpr FileOption kDashboardFileOption{
     .name = "dashboard",
     .form = FileOption::Form::documents,
+    .shared = told_as("your dashboards, with their titles, variables and the strings of their queries"),
     .ignored = &ignored_in_dashboards,
 };
 

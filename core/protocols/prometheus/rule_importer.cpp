@@ -204,6 +204,7 @@ Importer::Match recognise_rules(std::string_view file) {
 constexpr FileOption kRuleFileOption{
     .name = "rules",
     .form = FileOption::Form::documents,
+    .shared = told_as("your alert rules, with the strings of their queries and the values of their labels"),
     .ignored = &jobs_without_targets,
 };
 

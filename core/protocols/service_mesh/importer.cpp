@@ -256,6 +256,7 @@ std::optional<ImportError> add_mesh_files(std::span<const UserFile> files, Impor
   mesh::ReadOptions options =
       mesh::stated_options(stated_value(into.overrides, "mesh-product"), stated_value(into.overrides, "sidecars"));
   if (product) options.product = product;
+  options.has_stand_ins = true;  // Test requests and caveats go into the scenario, too.
   const auto read = mesh::Mesh::read_with(texts, options);
   if (const auto* bad = std::get_if<mesh::ReadError>(&read)) return as_error(*bad);
   auto kept = mesh::documents_to_keep(texts);
@@ -358,6 +359,8 @@ bool accepts_mesh(const Datum& scenario) {
 constexpr FileOption kMeshFileOption{
     .name = "mesh",
     .form = FileOption::Form::documents,
+    .shared =
+        told_as("your routes and policies, with their hosts and paths, and the prefixes and patterns that they match"),
     .ignored = &ignored_in_mesh,
 };
 

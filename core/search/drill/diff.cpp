@@ -6,6 +6,8 @@
 
 #include "core/promql/regex.h"
 #include "core/text/diff.h"
+#include "core/text/document.h"
+#include "core/text/yaml_anchors.h"
 
 namespace netsplit::drill {
 namespace {
@@ -75,7 +77,6 @@ Diff diff_of(const Sources& before, const Sources& after, std::string_view impor
   const std::string public_words = bare_words(imported);
   Diff diff;
   bool can_be_redacted = true;
-  // A scenario is in the report's links anyway.
   const auto add = [&](const UserFile* old, const UserFile& file, bool is_scenario) {
     if (old && old->text == file.text) return;
     const std::string_view text = old ? std::string_view(old->text) : "";
@@ -85,8 +86,12 @@ Diff diff_of(const Sources& before, const Sources& after, std::string_view impor
     if (!patched) return diff.unpatchable.push_back(file.name);
     const std::string full = unified_diff(file.name, bytes, *patched, !old);
     diff.full += full;
-    diff.redacted += is_scenario ? full : redacted_diff(file.name, bytes, *patched, !old);
-    can_be_redacted = can_be_redacted && (is_scenario || reveals_nothing(bytes, *patched, public_words));
+    // A scenario is in the report's links anyway, but its comments are not.
+    const bool is_public = is_scenario && (full.find('#') == full.npos || !Document::json(file.text).error);
+    diff.redacted += is_public ? full : redacted_diff(file.name, bytes, *patched, !old);
+    // To write out an alias adds lines with whatever its anchor holds.
+    can_be_redacted =
+        can_be_redacted && (is_scenario || (!may_share_values(text) && reveals_nothing(bytes, *patched, public_words)));
   };
   if (before.scenario.text != after.scenario.text)
     add(before.scenario_is_a_file ? &before.scenario : nullptr, after.scenario, true);

@@ -405,6 +405,7 @@ std::optional<ImportError> add_property_files(std::span<const UserFile> files, I
 constexpr FileOption kPropertiesFileOption{
     .name = kPropertiesOption,
     .form = FileOption::Form::lines,
+    .shared = told_as("your Kafka settings, with the names of their topics"),
     .ignored = &unused_settings,
     .visit_options = &visit_with_properties,
     .origin = &property_origin,

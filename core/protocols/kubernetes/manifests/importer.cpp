@@ -342,6 +342,7 @@ std::optional<InputError> error_in_manifests(const UserFile& file) try {
 constexpr FileOption kManifestFileOption{
     .name = "manifests",
     .form = FileOption::Form::documents,
+    .shared = told_as("your manifests, with their names, labels and the paths of their probes"),
     .ignored = &ignored_in_manifests,
 };
 

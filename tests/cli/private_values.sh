@@ -1,0 +1,85 @@
+#!/usr/bin/env bash
+# A secret is written only into the diff that was asked for, and a link says what it holds. All secrets here are invented.
+set -u
+. "$(dirname "${BASH_SOURCE[0]}")/expect.bash"
+NETSPLIT="$(realpath "$NETSPLIT")"
+cp tests/cli/private_values/* "$work"
+cd "$work" || exit
+drill() { "$NETSPLIT" drill --seeds 1 "$@"; }
+# Puts the scenario of each link in the output behind it.
+unpack_links() {
+  python3 - "$work/out" <<'PY' >unpacked || fail "no link"
+import base64, re, sys, zlib
+links = re.findall(r"#v1\.([\w-]+)", open(sys.argv[1]).read())
+assert links
+for link in links:
+    print(zlib.decompress(base64.urlsafe_b64decode(link + "=="), -15).decode())
+PY
+  cat unpacked >>out
+}
+lacks() { grep -q -- "$1" out err && fail "$2 has $1"; }
+
+for format in json sarif junit markdown text; do
+  status 1 drill password_near_patch.yaml --format "$format" --verbose --page http://localhost/ --fix drill.diff
+  [ "$format" = json ] && unpack_links
+  lacks invented-quince "$format"
+  grep -q invented-quince drill.diff || fail "the diff lacks its context"
+done
+status 0 drill password_near_patch.yaml --shard 1/1
+lacks invented-quince "a shard"
+
+# A patch that writes out an alias copies what the anchor holds.
+cat >copied.yaml <<'YAML'
+apiVersion: v1
+kind: List
+items:
+- apiVersion: apps/v1
+  kind: Deployment
+  metadata: {name: web}
+  spec: &base
+    replicas: 3
+    selector: {matchLabels: {app: web}}
+    template:
+      metadata: {labels: {app: web}}
+      spec:
+        containers: [{name: web, image: "example/web:1", ports: [{containerPort: 80}], env: [{name: DB_PASSWORD, value: invented-sloe-9}]}]
+- apiVersion: apps/v1
+  kind: Deployment
+  metadata: {name: web, namespace: staging}
+  spec:
+    <<: *base
+- {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {type: LoadBalancer, selector: {app: web}, ports: [{port: 80}]}}
+YAML
+status 1 drill copied.yaml --format json --fix drill.diff
+grep -q '^+.*invented-sloe' drill.diff || fail "nothing was copied: $(cat drill.diff)"
+lacks invented-sloe "the report"
+
+status 0 "$NETSPLIT" link unmarked_route.yaml
+says err 'can read your routes and policies'
+says err 'can read your manifests'
+link="$(<out)"
+unpack_links
+says out stand-in-
+lacks invented-bullace "the link"
+status 0 "$NETSPLIT" open "$link"
+status 0 "$NETSPLIT" run unmarked_route.yaml --require healthy
+status 1 drill unmarked_route.yaml --format json
+unpack_links
+lacks invented-bullace "the drill's report"
+status 0 "$NETSPLIT" mesh route unmarked_route.yaml --host web --header 'x-preview: invented-bullace-31'
+says out 'spec.http[0]'
+
+printf 'version: 3\nuntil: 2s\nnodes: [{name: api, role: service}]\n' >plain.yaml
+status 0 "$NETSPLIT" link plain.yaml --rules unmarked_rules.yaml
+says err 'can read your alert rules, with the strings of their queries and the values of their labels'
+for own in plain.yaml kubernetes/your_manifests exercises/echo; do
+  status 0 "$NETSPLIT" link "$own" --set /until=1s
+  lacks 'can read' "$own"
+done
+
+echo 'require("./settings.json");' >main.js
+echo '{}' >settings.json
+status 1 "$NETSPLIT" test --exercise echo --script main.js --seeds 1 --no-shrink --out run.json
+status 0 "$NETSPLIT" link run.json --allow-code
+says err 'each file that it loads: main.js, settings.json'
+exit "$failures"
