@@ -64,6 +64,7 @@
       case "erasable":
         // Other browsers erase only when the disk is full, which the list of one's own scenarios says.
         if (!navigator.vendor.startsWith("Apple") || Date.now() - Number(store.read("export offered")) < week) break;
+        if (document.getElementById("told")) break; // That matters more, and the next visit asks again.
         store.set("export offered", String(Date.now()));
         tell(tr("This browser erases your work after seven days without a visit. To be safe, save it in a file."),
           [tr("Save all in one file"), () => netsplitPage.mine?.saveAll()]);
