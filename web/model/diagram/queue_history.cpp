@@ -325,6 +325,26 @@ void QueueHistory::read(const Step& step, NodeId id) {
     }
 }
 
+/// A history that begins in the middle of a run has not seen these requests arrive.
+void QueueHistory::adopt_present(const World& world, NodeId id) {
+  constexpr std::size_t kMostAdopted = 4096;
+  const Report report(world, id);
+  Progress& progress = progress_[index_of(id)];
+  const auto adopt = [&](Name name) {
+    Token token{name.first, id, name.second};
+    token.arrived = world.now();
+    if (progress.present.size() < kMostAdopted) progress.present.push_back(add(std::move(token)));
+  };
+  if (progress.is_client) return;
+  std::size_t tasks = world.waiting(id) + (report.capacity.slots == 0 ? world.busy_cores(id) : 0);
+  for (const Report::Request& request : report.requests) {
+    adopt(request.name);
+    if (!report.stage_of(&request) && tasks > 0) --tasks;
+  }
+  for (; tasks > 0; --tasks) adopt({kNobody, 0});
+  progress.unread = progress.present.size();
+}
+
 void QueueHistory::begin(const World& world, const std::vector<NodeId>& drawn) {
   nodes_.resize(world.nodes());
   progress_.resize(world.nodes());
@@ -333,6 +353,7 @@ void QueueHistory::begin(const World& world, const std::vector<NodeId>& drawn) {
     progress_[index_of(id)].is_drawn = true;
     if (progress_[index_of(id)].is_client && (kinds_.empty() || kinds_.back().origin != origin_of(world, id)))
       kinds_.push_back({origin_of(world, id), {}});
+    if (world.steps() > 0) adopt_present(world, id);
   }
 }
 

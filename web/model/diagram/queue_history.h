@@ -107,6 +107,7 @@ class QueueHistory {
   };
 
   void begin(const World& world, const std::vector<NodeId>& drawn);
+  void adopt_present(const World& world, NodeId id);
   Token* token(std::uint64_t number);
   Token* token(const std::map<Name, std::uint64_t>& index, Name name);
   std::uint64_t add(Token token);

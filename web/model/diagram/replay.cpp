@@ -45,7 +45,25 @@ bool changes_host(RecordKind kind) {
          kind == created || kind == removed || kind == synced;
 }
 
+std::vector<Packet> packets_since(const World& world, RecordId first) {
+  std::vector<Packet> packets;
+  world.for_each_packet([&](const Packet& packet) {
+    if (packet.id >= first) packets.push_back(packet);
+  });
+  std::sort(packets.begin(), packets.end(),
+            [](const Packet& a, const Packet& b) { return std::pair(a.id, a.arrives) < std::pair(b.id, b.arrives); });
+  return packets;
+}
+
 }  // namespace
+
+void observe_present(const Scenario& scenario, const Timeline& shown, std::shared_ptr<const LessonPicture> picture,
+                     const std::function<void(const Step&)>& observe) {
+  std::vector<NodeId> all;
+  for (std::size_t i = 0; i < shown.world().nodes(); ++i) all.push_back(node_id(i));
+  lesson::PictureReader reader(std::move(picture));
+  observe(Step{scenario, shown, {}, all, packets_since(shown.world(), 0), {}, reader});
+}
 
 lesson::PictureReader& Step::reader() const {
   if (!std::exchange(reader_is_ready, true)) idle_reader.look_at(scenario, timeline);
@@ -69,6 +87,10 @@ bool Replay::accepts(const Timeline& shown) {
   const RecordId records = world.records();
   timeline_.follow(wanted);
   return timeline_.world().records() >= records;
+}
+
+std::uint64_t Replay::lag(const Timeline& shown) const {
+  return shown.world().effort() - std::min(shown.world().effort(), timeline_.world().effort());
 }
 
 /// Commands get a step of their own, so that what they change has their time.
@@ -95,13 +117,7 @@ void Replay::report(const Scenario& scenario, const std::function<void(const Ste
     return true;
   });
   if (records_.empty() && changed.empty()) return;
-  sent_.clear();
-  if (has_sent)
-    world.for_each_packet([&](const Packet& packet) {
-      if (packet.id >= first) sent_.push_back(packet);
-    });
-  std::sort(sent_.begin(), sent_.end(),
-            [](const Packet& a, const Packet& b) { return std::pair(a.id, a.arrives) < std::pair(b.id, b.arrives); });
+  sent_ = has_sent ? packets_since(world, first) : std::vector<Packet>();
   std::sort(changed.begin(), changed.end());
   changed.erase(std::unique(changed.begin(), changed.end()), changed.end());
   observe(Step{scenario, timeline_, records_, changed, sent_, heard_->emitted, reader_});

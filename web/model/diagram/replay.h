@@ -41,9 +41,6 @@ struct Step {
 /// times, and an earlier moment is drawn by leaving out what came later.
 class Replay {
  public:
-  /// Beyond so many events a diagram would be slower than its run.
-  static constexpr std::uint64_t kMostEvents = 2'000'000;
-
   Replay(const Scenario& scenario, const Timeline& shown, std::shared_ptr<const LessonPicture> picture);
 
   /// Whether `shown` is still the run that is being replayed, as far as the replay has come. Takes over commands that lie ahead.
@@ -52,6 +49,8 @@ class Replay {
   bool follow(const Scenario& scenario, const Timeline& shown, double seconds,
               const std::function<void(const Step&)>& observe);
   const Timeline& timeline() const { return timeline_; }
+  /// The events that it has still to go through.
+  std::uint64_t lag(const Timeline& shown) const;
 
   struct Heard {
     std::vector<NodeId> changed;
@@ -69,5 +68,9 @@ class Replay {
   std::vector<Step::Numbered> records_;
   std::vector<Packet> sent_;
 };
+
+/// Reports the moment shown as the first step of a run without a past: all nodes, the messages in flight, and no records.
+void observe_present(const Scenario& scenario, const Timeline& shown, std::shared_ptr<const LessonPicture> picture,
+                     const std::function<void(const Step&)>& observe);
 
 }  // namespace netsplit::diagram

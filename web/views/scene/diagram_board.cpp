@@ -61,9 +61,10 @@ void DiagramBoard::hide() {
   shown_ = false;
 }
 
-bool DiagramBoard::follow(const StageContext& context, std::uint64_t most_events) {
+bool DiagramBoard::follow(const StageContext& context) {
   constexpr double kSecondsPerFrame = 0.03;
-  if (!context.picture || !context.picture->diagrams || context.timeline.world().effort() > most_events) {
+  constexpr double kSecondsWhileOutrun = 0.003;  // A replay that the run outpaces must not cost it its frames.
+  if (!context.picture || !context.picture->diagrams) {
     hide();
     return false;
   }
@@ -73,7 +74,8 @@ bool DiagramBoard::follow(const StageContext& context, std::uint64_t most_events
   }
   // A longer beat would throw back what is moving, so it only ever gets shorter.
   slowest_speed_ = std::min(slowest_speed_, context.speed);
-  set_->follow(context.scenario, context.timeline, kSecondsPerFrame);
+  set_->follow(context.scenario, context.timeline,
+               set_->lacks_past() && !context.paused ? kSecondsWhileOutrun : kSecondsPerFrame);
   followed_in_frame_ = ImGui::GetFrameCount();
   shown_ = true;
   return true;
@@ -82,7 +84,7 @@ bool DiagramBoard::follow(const StageContext& context, std::uint64_t most_events
 void DiagramBoard::paint(const StageContext& context, const LivePicture& live, Box room) {
   constexpr double kSecondsOfMovement = 0.4;
   constexpr float kCalloutLine = 22;
-  const Timeline& timeline = set_->drawable(context.timeline);
+  const Timeline& timeline = context.timeline;
   const Time now = timeline.world().now();
   const Time to = context.to.value_or(context.scenario.until);
   const bool at_rest = context.paused || context.reduced_motion || (context.in_figure && now >= to);

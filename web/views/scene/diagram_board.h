@@ -12,8 +12,8 @@ namespace netsplit {
 /// A picture's diagrams on the stage: it draws them, explains the mark that the reader points at, and takes taps and keys.
 class DiagramBoard {
  public:
-  /// False if there is nothing to draw: the picture has no diagrams, or the run has had more than `most_events`.
-  bool follow(const StageContext& context, std::uint64_t most_events = diagram::Replay::kMostEvents);
+  /// False if the picture has no diagrams.
+  bool follow(const StageContext& context);
   /// REQUIRES: `follow` was true in this frame.
   DiagramInput draw(const StageContext& context, const LivePicture& live, Box room);
   /// Frees the histories.

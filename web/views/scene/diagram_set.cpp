@@ -5,6 +5,7 @@
 #include <cmath>
 #include <utility>
 
+#include "web/base/words.h"
 #include "web/views/diagram/boxes/boxes_diagram.h"
 #include "web/views/diagram/chart/chart_diagram.h"
 #include "web/views/diagram/copy/copy_diagram.h"
@@ -33,6 +34,11 @@ std::unique_ptr<diagram::Primitive> make_primitive(const diagram::Subject& subje
     case DiagramKind::chart: return diagram::make_chart(subject);
   }
   return nullptr;
+}
+
+/// It is nothing without the run's past.
+bool has_time_axis(const DiagramSpec& spec) {
+  return spec.kind == DiagramKind::timeline || spec.kind == DiagramKind::chart;
 }
 
 /// Where each part ends, from 0 to 1. Those with a size of 0 share what the others leave, and get at least a tenth.
@@ -74,41 +80,68 @@ std::vector<Box> rooms_of(const std::vector<DiagramSpec>& specs, const Box& room
 
 }  // namespace
 
-DiagramSet::DiagramSet(std::shared_ptr<const LessonPicture> picture, const Scenario& scenario, const Timeline& shown)
-    : picture_(std::move(picture)) {
+DiagramSet::DiagramSet(std::shared_ptr<const LessonPicture> picture, const Scenario& scenario, const Timeline& shown,
+                       ReplayLags lags)
+    : picture_(std::move(picture)), lags_(lags) {
   assert(picture_ && picture_->diagrams);
   begin(scenario, shown);
 }
 
 void DiagramSet::begin(const Scenario& scenario, const Timeline& shown) {
+  replayed_.clear();
+  present_.clear();
   replay_.emplace(scenario, shown, picture_);
-  primitives_.clear();
-  for (const DiagramSpec& spec : picture_->diagrams->all) primitives_.push_back(make_primitive({spec, *picture_}));
+  specs_ = picture_->diagrams->all;
+  for (const DiagramSpec& spec : specs_) replayed_.push_back(make_primitive({spec, *picture_}));
+}
+
+void DiagramSet::look_at_present(const Scenario& scenario, const Timeline& shown) {
+  const std::pair moment{shown.world().now(), shown.world().records_hash()};
+  if (std::exchange(present_at_, moment) == moment && lacks_past()) return;
+  present_.clear();
+  diagram::observe_present(scenario, shown, picture_, [&](const diagram::Step& step) {
+    for (const DiagramSpec& spec : specs_)
+      if (const auto& made = present_.emplace_back(has_time_axis(spec) ? nullptr : make_primitive({spec, *picture_})))
+        made->observe(step);
+  });
 }
 
 void DiagramSet::follow(const Scenario& scenario, const Timeline& shown, double seconds) {
   if (!replay_->accepts(shown)) begin(scenario, shown);
-  up_to_date_ = replay_->follow(scenario, shown, seconds, [&](const diagram::Step& step) {
-    for (const auto& primitive : primitives_)
-      if (primitive) primitive->observe(step);
+  const bool goes_on =
+      replay_->lag(shown) <= lags_.followed || std::any_of(specs_.begin(), specs_.end(), has_time_axis);
+  has_caught_up_ = goes_on && replay_->follow(scenario, shown, seconds, [&](const diagram::Step& step) {
+    for (const auto& primitive : replayed_) primitive->observe(step);
   });
+  up_to_date_ = has_caught_up_ || !goes_on;
+  if (has_caught_up_ || replay_->lag(shown) <= lags_.shown)
+    present_.clear();
+  else
+    look_at_present(scenario, shown);
 }
 
-diagram::Meaning DiagramSet::paint(diagram::Moment moment, ImDrawList& list, const Theme& theme, const Box& room,
+void DiagramSet::paint_one(std::size_t i, const diagram::Moment& moment, diagram::Canvas& canvas) const {
+  const bool is_present = lacks_past() && present_[i];
+  const Timeline& timeline = has_caught_up_ || is_present ? moment.timeline : replay_->timeline();
+  const Time from = specs_[i].from.value_or(moment.from);
+  const Time to = std::max(specs_[i].to.value_or(moment.to), from + ms(1));
+  const Duration beat = is_present ? Duration{} : moment.beat;
+  canvas.clip(canvas.room().grown(4));
+  (is_present ? present_ : replayed_)[i]->paint(
+      {moment.scenario, timeline, moment.live, timeline.world().now(), from, to, beat, moment.withholds}, canvas);
+  canvas.unclip();
+  if (is_present && i == 0) canvas.say(tr("The diagram shows this moment alone, without what led to it."));
+}
+
+diagram::Meaning DiagramSet::paint(const diagram::Moment& moment, ImDrawList& list, const Theme& theme, const Box& room,
                                    bool has_words) const {
   constexpr Point kLeastRoom{120, 36};
-  const std::vector<DiagramSpec>& specs = picture_->diagrams->all;
-  const std::vector<Box> rooms = rooms_of(specs, room);
-  const std::pair span{moment.from, moment.to};
+  const std::vector<Box> rooms = rooms_of(specs_, room);
   diagram::Meaning meaning;
-  for (std::size_t i = 0; i < specs.size(); ++i) {
-    if (!primitives_[i] || rooms[i].size().x < kLeastRoom.x || rooms[i].size().y < kLeastRoom.y) continue;
-    moment.from = specs[i].from.value_or(span.first);
-    moment.to = std::max(specs[i].to.value_or(span.second), moment.from + ms(1));
+  for (std::size_t i = 0; i < specs_.size(); ++i) {
+    if (rooms[i].size().x < kLeastRoom.x || rooms[i].size().y < kLeastRoom.y) continue;
     diagram::Canvas canvas(list, theme, rooms[i], meaning, has_words);
-    canvas.clip(rooms[i].grown(4));
-    primitives_[i]->paint(moment, canvas);
-    canvas.unclip();
+    paint_one(i, moment, canvas);
   }
   return meaning;
 }

@@ -27,7 +27,6 @@ void Stage::Scene::draw_diagrams(const StageContext& context, std::vector<Comman
 
 /// Takes its room from the bottom of the pane.
 void Stage::Scene::draw_strip(const StageContext& context) {
-  constexpr std::uint64_t kMostEventsUnasked = 60'000;
   constexpr std::size_t kMostNodesUnasked = 12;
   constexpr Point kLeastPaneUnasked{460, 330};
   const Point size = pane.size();
@@ -38,7 +37,7 @@ void Stage::Scene::draw_strip(const StageContext& context) {
   StageContext own = context;
   own.picture = picture_of(*context.strip);
   own.pointed = kNobody;
-  if (!strip.follow(own, context.strip_is_optional ? kMostEventsUnasked : diagram::Replay::kMostEvents)) return;
+  strip.follow(own);
   strip_picture.follow(own.picture, context.scenario, context.timeline, context.index.edition());
   constexpr float kRoomForNodes = 250;
   constexpr float kLeastStrip = 140;

@@ -1,6 +1,8 @@
 // Every diagram with no options, on runs that it was not made for, under faults that nobody has planned.
 #include <catch2/catch_test_macros.hpp>
+#include <catch2/generators/catch_generators.hpp>
 #include <cmath>
+#include <string>
 #include <vector>
 
 #include "tests/runnable.h"
@@ -11,6 +13,7 @@ namespace netsplit::any_run_test {
 namespace {
 
 constexpr std::uint64_t kMostEvents = 4000;
+constexpr ReplayLags kNoReplay{0, 0};
 constexpr Point kSizes[] = {{130, 40}, Easel::kPhone, Easel::kEmbed, {900, 700}};
 
 Command random_fault(Rng& rng, const World& world) {
@@ -48,6 +51,7 @@ void check_marks(const diagram::Meaning& meaning) {
 
 TEST_CASE("every diagram draws any run under random faults, at any size and in any order of moments") {
   Easel easel;
+  if (GENERATE(false, true)) easel.lags = kNoReplay;
   for (const EmbeddedScenario& embedded : sample_of(runnable_scenarios(), 6, 120)) {
     const Scenario scenario = std::get<Scenario>(load_scenario(embedded.text, embedded.name));
     if (scenario.spec.hosts.empty()) continue;
@@ -62,6 +66,32 @@ TEST_CASE("every diagram draws any run under random faults, at any size and in a
       CHECK(last.texts.size() + last.marks.size() > 0);
     }
   }
+}
+
+TEST_CASE("beyond the reach of the replay, a diagram draws the same present") {
+  struct Case {
+    const char* scenario;
+    DiagramKind kind;
+    Time at;
+    const char* part;
+  };
+  const Case c = GENERATE(Case{"kafka/where_does_it_go", DiagramKind::log, ms(8000), "Entry "},
+                          Case{"kubernetes/yaml_to_pod", DiagramKind::boxes, ms(25'000), "pod"},
+                          Case{"databases/pool_ran_dry", DiagramKind::queue, ms(5000), "connections: "});
+  INFO(c.scenario);
+  Easel easel;
+  const auto marks_with = [&](ReplayLags lags) {
+    easel.lags = lags;
+    easel.open(Easel::load(c.scenario), c.kind);
+    easel.draw(c.at, {900, 700});
+    std::vector<std::string> words;
+    for (const diagram::Meaning::Mark& mark : easel.marks(c.part)) words.push_back(mark.words);
+    return words;
+  };
+  const std::vector<std::string> replayed = marks_with({});
+  REQUIRE_FALSE(replayed.empty());
+  CHECK(marks_with(kNoReplay) == replayed);
+  CHECK(easel.said().find("this moment alone") != std::string::npos);
 }
 
 }  // namespace netsplit::any_run_test

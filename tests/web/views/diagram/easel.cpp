@@ -49,7 +49,7 @@ void Easel::open(Scenario scenario, std::shared_ptr<const LessonPicture> picture
   REQUIRE((picture && picture->diagrams));
   scenario_ = std::move(scenario);
   timeline_ = std::make_unique<Timeline>(scenario_.spec, TimelineLimits{scenario_.limits(scenario_.until)});
-  set_.emplace(std::move(picture), scenario_, *timeline_);
+  set_.emplace(std::move(picture), scenario_, *timeline_, lags);
   live_ = {};
   from = {};
   to = scenario_.until;

@@ -49,6 +49,7 @@ class Easel {
   Time from{};
   Time to{};
   bool withholds = false;
+  ReplayLags lags;  ///< For what is opened next.
 
  private:
   void paint(bool has_words);

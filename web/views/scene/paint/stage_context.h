@@ -40,7 +40,7 @@ struct StageContext {
   std::string* asked = nullptr;           ///< takes the console's line about what was clicked; may be null
   bool hides_violations = false;          ///< a lesson has still to ask about them
   std::optional<DiagramKind> strip = {};  ///< the diagram that stands under the nodes
-  bool strip_is_optional = false;  ///< nobody asked for it, so it gives way where the stage is small or the run is busy
+  bool strip_is_optional = false;         ///< nobody asked for it, so it gives way where the stage is small
   bool paused = false;
   bool in_lesson = false;
   std::shared_ptr<const LessonPicture> picture = {};  ///< of the lesson's step; may be null
