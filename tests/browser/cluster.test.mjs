@@ -52,7 +52,7 @@ async function prints(page, pattern) {
   assert.match((await probe(page, "view")).text, pattern);
 }
 
-const pods = async (page) => Object.keys(await probe(page, "widgets")).filter((id) => id.startsWith("stage.tenant."));
+const pods = async (page) => Object.keys(await probe(page, "widgets")).filter((id) => id.startsWith("diagram.query."));
 
 test("pods are on the stage and in the table, follow the time, and are described by a click or a typed line", async (t) => {
   const { page, errors } = await openShop(t);
@@ -68,7 +68,7 @@ test("pods are on the stage and in the table, follow the time, and are described
   assert.deepEqual(await pods(page), []);
 
   await seek(page, 50);
-  await click(page, "stage.tenant.db-0");
+  await click(page, "diagram.query.describe pod db-0");
   await prints(page, /Name: +db-0[^]*NodeResourcesFit/);
   await screenshot(page, "cluster_describe");
   const line = page.getByRole("textbox", { name: /kubectl/ });

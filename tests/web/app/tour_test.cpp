@@ -358,31 +358,12 @@ TEST_CASE("A paused stage names only the messages that are on it", "[tour]") {
   CHECK(student.widgets("stage.kind.").empty());
 }
 
-TEST_CASE("On a phone, the bars of a machine and the colours of its links have names", "[tour]") {
-  Student student(kPhone);
+TEST_CASE("A lesson on a cluster shows the pods of each machine, also on a phone", "[tour]") {
+  Student student(GENERATE(kDesktop, kPhone));
   student.open_with_cards("tour/kubernetes", 1);
   student.go_to(9s);
-  CHECK(student.has_widget("stage.key.CPU above, memory below"));
-  CHECK(student.has_widget("stage.key.Watch event"));
-  CHECK(student.has_widget("stage.key.Write"));
-  CHECK(student.has_widget("scrubber.tick.20 s"));
-  student.open_with_cards("tour/kubernetes", 3);
-  student.go_to(25s);
-  CHECK(student.widgets("stage.lane.").size() == 4);
-  // At some heights, the machines are too small for the names, and the key has them.
-  student.open_with_cards("tour/kubernetes", 2);
-  student.go_to(25s);
-  int with_key = 0;
-  for (int height = 840; height >= 700; height -= 20) {
-    INFO(height);
-    ImGui::GetIO().DisplaySize.y = static_cast<float>(height);
-    student.settle();
-    if (student.has_widget("stage.key.CPU above, memory below"))
-      ++with_key;
-    else
-      CHECK(student.widgets("stage.lane.").size() == 4);
-  }
-  CHECK(with_key > 0);
+  CHECK(student.has_widget("diagram.node.node1"));
+  CHECK_FALSE(student.widgets("diagram.query.describe pod ").empty());
 }
 
 TEST_CASE("The button of a cut leaves the names below their nodes", "[tour]") {
@@ -427,8 +408,7 @@ TEST_CASE("A word under a name is plain, and does not repeat it", "[tour]") {
   student.open_with_cards("tour/kafka", 1);
   CHECK(student.has_widget("stage.word.shop.producer"));
   CHECK(student.widgets("stage.word.broker.").empty());
-  CHECK(student.has_widget("stage.key.high watermark"));
-  CHECK_FALSE(student.has_widget("stage.key.last stable offset"));
+  CHECK(student.has_widget("diagram"));
   student.open_with_cards("tour/consensus", 4);
   CHECK(student.has_widget("stage.word.db3.seeks votes"));
   student.learn("go.0");

@@ -17,11 +17,11 @@ constexpr std::array kByStanding{
 };
 
 constexpr std::array kByRole{
-    Row{"server", ICON_SERVER},        Row{"client", ICON_USERS},   Row{"clients", ICON_USERS},
-    Row{"queue", ICON_INBOX},          Row{"cache", ICON_LAYERS},   Row{"database", ICON_DATABASE},
-    Row{"broker", ICON_MAIL},          Row{"balancer", ICON_SPLIT}, Row{"service", ICON_BOX},
-    Row{"scheduler", ICON_CLOCK},      Row{"gateway", ICON_ROUTE},  Row{"lock", ICON_LOCK},
-    Row{kReaderGlyph, ICON_BOOK_OPEN},
+    Row{"server", ICON_SERVER},    Row{"client", ICON_USERS},   Row{"clients", ICON_USERS},
+    Row{"queue", ICON_INBOX},      Row{"cache", ICON_LAYERS},   Row{"database", ICON_DATABASE},
+    Row{"broker", ICON_MAIL},      Row{"balancer", ICON_SPLIT}, Row{"service", ICON_BOX},
+    Row{"scheduler", ICON_CLOCK},  Row{"gateway", ICON_ROUTE},  Row{"lock", ICON_LOCK},
+    Row{"reader", ICON_BOOK_OPEN},
 };
 
 }  // namespace

@@ -46,20 +46,10 @@ const Described& group_around(const Described& role, const Described& log) {
   return role;  // NOLINT(bugprone-return-const-ref-from-parameter): like its groups, it lives as long as the description
 }
 
-const Described* standing_in(const Described& group) {
-  if (group.children.empty()) return nullptr;
-  const Described& first = group.children.front();
-  return first.kind == Described::Kind::field && !first.number ? &first : nullptr;
-}
-
-std::size_t logs_left_out(const Described& role) {
-  for (const Described& item : role.children)
-    if (std::find(item.cells.begin(), item.cells.end(), kEndOfLog) != item.cells.end()) return item.children.size();
-  return 0;
-}
-
 std::string marks_in_words(const Described& group) {
-  const Described* standing = standing_in(group);
+  // Its first field says what a replica is: "leader".
+  const Described* standing = group.children.empty() ? nullptr : &group.children.front();
+  if (standing && (standing->kind != Described::Kind::field || standing->number)) standing = nullptr;
   std::string out = standing ? standing->text : std::string();
   for (const LogMark& mark : marks_of(group))
     out += fmt::format("{}{} {}", out.empty() ? "" : ", ", mark.name, mark.position);

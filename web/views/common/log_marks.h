@@ -7,7 +7,7 @@
 #include "core/timeline/description.h"
 #include "web/base/widgets/theme.h"
 
-// The positions that a node names in a log. The stage, the inspector, the view of all logs and the text view read them here.
+// The positions that a node names in a log. The inspector, the view of all logs and the text view read them here.
 namespace netsplit {
 
 /// Roles that answer this contract keep logs with offsets: only their scenarios are searched for such.
@@ -30,11 +30,6 @@ bool is_offset(const Described& field);
 bool has_offsets(const Described& group);
 /// The group whose fields mark this log of the role.
 const Described& group_around(const Described& role, const Described& log);
-
-/// What a replica is, as its first field says it: "leader".
-const Described* standing_in(const Described& group);
-/// How many logs the role lists in a table only.
-std::size_t logs_left_out(const Described& role);
 
 /// "leader, log start 0, log end 57, high watermark 55"
 std::string marks_in_words(const Described& group);

@@ -56,7 +56,8 @@ struct Meaning {
   std::vector<Mark> marks;  ///< The later ones lie on top.
   std::vector<Node> nodes;
   std::vector<Axis> axes;
-  std::vector<Mark> texts;  ///< Those that stand still.
+  std::vector<Mark> queries;  ///< Their words are a line for the console.
+  std::vector<Mark> texts;    ///< Those that stand still.
   std::vector<std::string> sentences;
   std::vector<NamedHue> hues;
 };
@@ -118,6 +119,8 @@ class Canvas {
   void explain(const Box& box, std::string sentence) { meaning_.marks.push_back({box, std::move(sentence)}); }
   /// Where a node can be tapped.
   void node(const Box& box, NodeId node) { meaning_.nodes.push_back({box, node}); }
+  /// A tap here asks the console this line.
+  void query(const Box& box, std::string line) { meaning_.queries.push_back({box, std::move(line)}); }
   /// Dragging in this box moves time.
   void time_axis(const Box& box, Time from, Time to) { meaning_.axes.push_back({box, from, to}); }
   /// Adds to the description for screen readers.

@@ -133,6 +133,8 @@ void DiagramBoard::take_pointer(const StageContext& context, const Box& room, Di
   const bool hovered = ImGui::IsItemHovered() && !by_finger;
   const Meaning::Node* node = context.takes_taps() ? item_under(meaning_.nodes, pointer, 0) : nullptr;
   if (is_tap && node) input.tapped = node->node;
+  if (const auto* query = is_tap && ImGui::IsMouseReleased(0) ? item_under(meaning_.queries, pointer, 0) : nullptr)
+    input.query = query->words;
   if (is_tap && !node && by_finger) tapped_ = pointer;
   if (hovered && node) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
   if (!hovered && !tapped_) return;
@@ -178,6 +180,8 @@ void DiagramBoard::log(const StageContext& context, const Box& room) const {
   for (const Meaning::Axis& axis : meaning_.axes) log.add("diagram.axis", px(axis.box.min), px(axis.box.max));
   for (const Meaning::Mark& mark : meaning_.marks)
     log.add("diagram.mark." + mark.words, px(mark.box.min), px(mark.box.max));
+  for (const Meaning::Mark& query : meaning_.queries)
+    log.add("diagram.query." + query.words, px(query.box.min), px(query.box.max));
   for (const Meaning::Mark& text : meaning_.texts)
     log.add("diagram.text." + text.words, px(text.box.min), px(text.box.max));
 }

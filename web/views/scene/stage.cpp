@@ -4,7 +4,6 @@
 #include <optional>
 #include <utility>
 
-#include "core/protocols/console_of.h"
 #include "imgui_internal.h"
 #include "web/base/words.h"
 #include "web/model/nodes/node_actions.h"
@@ -64,10 +63,6 @@ void Stage::Scene::refresh(const StageContext& context) {
     standings.clear();
     meters = PoolMeters();
     captions = Captions();
-    shelves.reset();
-    const Console* console = console_of(world.hosts());
-    tenants = console && !has_own_layout(context.picture.get()) ? std::make_unique<Tenants>(*console) : nullptr;
-    logs = 1;
     traffic = Traffic();
     used = UsedLinks();
     load = LinkLoad();
@@ -84,7 +79,6 @@ void Stage::Scene::refresh(const StageContext& context) {
   standings.follow(context.timeline);
   meters.follow(world, standings);
   captions.follow(world, standings);
-  if (shelves || (!tenants && !layout.shelves.empty())) follow_logs(context);
   traffic.follow(context.timeline, context.index.edition());
   follow.step(context.timeline, context.index.edition(), context.selection);
   used.follow(context.timeline.recorder(), world.nodes());
@@ -95,12 +89,10 @@ void Stage::Scene::refresh(const StageContext& context) {
     legend = LegendMemory();
   else
     legend.follow(world.now(), std::max(played, load_window(context.scenario)), context.real_seconds);
-  const float margin = context.embed || shelves || tenants || pane.size().x < 420 ? 6.0f : 24.0f;
+  const float margin = context.embed || pane.size().x < 420 ? 6.0f : 24.0f;
   clear = pane;
   clear.max.y -=
       follow.on() && !context.bare ? follow_height(context, pane.size().x) : legend_height(context, pane.size().x);
-  if (shelves) shelves->place_legend(context, clear);
-  if (tenants) tenants->follow(context, layout, standings, clear);
   place_tools(context, margin);
   camera.set_pane(overlay.picture, layout.box);
 }
@@ -113,7 +105,7 @@ void Stage::Scene::plan_layout(const StageContext& context) {
   };
   if (picture && std::none_of(world.hosts().begin(), world.hosts().end(), is_shown)) picture = nullptr;
   layout = plan = has_own_layout(picture) ? lay_out_picture(*picture, world, planned_for)
-                                          : lay_out_to_fit(world, context.scenario, planned_for, logs, picture);
+                                          : lay_out_to_fit(world, context.scenario, planned_for, picture);
   frame = Frame();
 }
 
@@ -122,30 +114,10 @@ void Stage::Scene::make_frame(const StageContext& context) {
   if (context.picture) leave_out_hidden(*context.picture, lesson, frame);
 }
 
-void Stage::Scene::follow_logs(const StageContext& context) {
-  if (!shelves) shelves = std::make_unique<Shelves>();
-  shelves->follow(context.timeline.world(), layout, standings);
-  if (shelves->most() <= logs) return;
-  logs = shelves->most();
-  plan_layout(context);
-}
-
-/// A shelf hides the links that pass under it.
-void Stage::Scene::point_at_logs(const StageContext& context, bool inside) {
-  shelves->place(context.ui.theme, layout, camera);
-  const Point pointer = point(ImGui::GetIO().MousePos);
-  const bool on_shelf = inside && shelves->node_at(pointer) != kNobody;
-  if (on_shelf && hovered.kind == Pick::Kind::link) hovered = Pick();
-  const bool free = on_shelf && hovered.kind == Pick::Kind::nothing;
-  pointed_anew = shelves->point_at(free ? std::optional(pointer) : std::nullopt);
-}
-
 void Stage::Scene::point_at(const StageContext& context, bool inside) {
   const Pick before = hovered;
   const bool busy = gestures.dragging() || menus.is_open();
   hovered = inside && !busy ? pick(frame, point(ImGui::GetIO().MousePos), gestures.slack()) : Pick();
-  if (shelves) point_at_logs(context, inside && !busy);
-  if (tenants) tenants->place(layout, camera, inside && !busy, hovered);
   hover_changed = !(hovered == before);
   if (hover_changed) hovered_since = context.real_seconds;
   if (hovered.kind != Pick::Kind::nothing && !gestures.cutting()) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
@@ -156,12 +128,6 @@ void Stage::Scene::act_on(const StageContext& context, const Gestures::Action& a
   switch (action.kind) {
     case Kind::none: break;
     case Kind::click:
-      if (tenants && tenants->click(context, action.on)) break;
-      if (shelves && (action.on.kind == Pick::Kind::nothing || action.on.kind == Pick::Kind::link))
-        if (const NodeId keeper = shelves->node_at(point(ImGui::GetIO().MousePos)); keeper != kNobody) {
-          context.selection.node(keeper);
-          break;
-        }
       if (action.on.kind == Pick::Kind::node) context.selection.node(action.on.node);
       if (action.on.kind == Pick::Kind::packet) context.selection.record(action.on.packet);
       if (action.on.kind == Pick::Kind::link) context.selection.link(action.on.node, action.on.peer);
@@ -200,16 +166,13 @@ void Stage::Scene::go_along(const StageContext& context) {
 void Stage::Scene::paint(const StageContext& context) {
   ImDrawList& list = *ImGui::GetWindowDrawList();
   std::vector<Box> covered = buttons;
-  if (shelves) shelves->add_boxes(covered);
-  if (tenants) tenants->add_boxes(covered);
   if (context.picture) paint_queues(context, lesson, frame, pane, covered);
   const Picture picture{context, layout,  camera,  frame,     standings,
                         traffic, load,    follow,  hovered,   pane,
                         covered, &meters, &legend, &captions, context.picture ? &lesson : nullptr};
   paint_areas(picture, list);
   fill_painter(picture, painter);
-  tenants ? tenants->paint(picture, painter, list) : painter.queue(list);
-  if (shelves) shelves->paint(picture, painter, list);
+  painter.queue(list);
   paint_details(picture, list);
   paint_walk(picture, walk, list);
   paint_follow(picture, list);
@@ -220,12 +183,9 @@ void Stage::Scene::paint(const StageContext& context) {
   if (context.chain) paint_chain_tags(picture, taken);
   if (context.picture) paint_annotations(picture, taken, list);
   paint_reasons(picture, taken, list);
-  if (shelves) shelves->paint_key(picture, list);
   const bool telling = follow.on() && !context.bare;
   if (telling)
     end_follow = paint_story(picture, list);
-  else if (tenants)
-    tenants->paint_key(picture, list);
   else
     paint_legend(picture, list);
   if (gestures.stroke()) paint_stroke(picture, *gestures.stroke(), list);
@@ -239,8 +199,6 @@ void Stage::Scene::paint(const StageContext& context) {
   // The selected node needs no tooltip, because the inspector shows more.
   const bool told = hovered.kind == Pick::Kind::node && context.selection.is_node(hovered.node) && !context.embed;
   if (at_rest && !told && !gestures.touching()) paint_tip(picture);
-  if (shelves && !gestures.touching()) shelves->paint_tip(picture);
-  if (tenants && !gestures.touching()) tenants->paint_tip(picture);
 }
 
 Stage::Stage() : scene_(std::make_unique<Scene>()) {}
@@ -303,8 +261,7 @@ void Stage::draw(const StageContext& context, ImVec2 min, ImVec2 max, std::vecto
 bool Stage::animating() const {
   const Scene& s = *scene_;
   if (s.board.is_shown()) return !s.board.up_to_date() || !s.lesson.up_to_date() || s.menus.is_moving();
-  if (s.shelves && (s.pointed_anew || !s.shelves->up_to_date())) return true;
-  if ((s.tenants && s.tenants->animating()) || !s.lesson.up_to_date() || !s.strip.up_to_date()) return true;
+  if (!s.lesson.up_to_date() || !s.strip.up_to_date()) return true;
   return s.waits_for_tip || s.hover_changed || s.gestures.holding() || s.menus.is_moving() || !s.standings.up_to_date();
 }
 
@@ -322,11 +279,7 @@ void Stage::walk() { scene_->board.is_shown() ? scene_->board.walk() : scene_->w
 
 void Stage::change_setting(NodeId node) { scene_->menus.change_setting(node); }
 void Stage::fit() { scene_->camera.fit(); }
-void Stage::on_context_lost() {
-  scene_->painter.forget();
-  if (scene_->shelves) scene_->shelves->forget_context();
-  if (scene_->tenants) scene_->tenants->forget_context();
-}
+void Stage::on_context_lost() { scene_->painter.forget(); }
 void Stage::on_context_restored() { on_context_lost(); }
 std::string Stage::view() const { return scene_->camera.text(); }
 void Stage::set_view(std::string_view view) {

@@ -137,8 +137,6 @@ void Stage::Scene::place_node_button(const StageContext& context, const Station&
   const Picture picture{context, layout, camera, frame, standings, traffic, load, follow, hovered, pane, buttons};
   if (const auto pile = has_gauges(picture, node_id(node)) ? box_of_pile(picture, node_id(node)) : std::nullopt)
     taken_at_all.push_back(*pile);
-  if (shelves) shelves->add_boxes(taken_at_all);
-  if (tenants) tenants->add_boxes(taken_at_all);
   // Further away than this, the button would seem to belong to another node.
   constexpr std::size_t kNear = 16;
   const auto near = std::span(places).first(std::min(places.size(), kNear));
@@ -173,8 +171,6 @@ void Stage::Scene::place_buttons(const StageContext& context) {
     names =
         boxes_of_area_names({context, layout, camera, frame, standings, traffic, load, follow, hovered, pane, buttons});
     for (Box& name : names) name = name.grown(2);
-    if (shelves) shelves->add_boxes(names);
-    if (tenants) tenants->add_boxes(names);
     constexpr float kLegend = 30;
     names.push_back({{pane.min.x, pane.max.y - kLegend}, pane.max});
   }

@@ -2,15 +2,46 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/protocols/console_of.h"
 #include "core/scenario/teaching/default_diagram.h"
+#include "web/views/common/log_marks.h"
+#include "web/views/scene/lesson/picture_layout.h"
 #include "web/views/scene/stage_scene.h"
 
 namespace netsplit {
+namespace {
+
+/// Machines with pods, and brokers with logs, say nothing without what they hold.
+std::optional<DiagramKind> diagram_of_contents(const World& world) {
+  if (console_of(world.hosts())) return DiagramKind::boxes;
+  for (const HostSpec& host : world.hosts())
+    if (const RoleEntry* role = find_role(host.role_name); role && role->contract == kLogContract)
+      return DiagramKind::log;
+  return std::nullopt;
+}
+
+std::optional<DiagramKind> diagram_under_nodes(const StageContext& context, Point size) {
+  constexpr std::size_t kMostNodesUnasked = 12;
+  constexpr Point kLeastPaneUnasked{460, 330};
+  const World& world = context.timeline.world();
+  if (context.strip && !context.strip_is_optional) return context.strip;
+  if (has_own_layout(context.picture.get())) return std::nullopt;
+  if (context.strip || context.in_lesson || context.embed)
+    if (const auto contents = diagram_of_contents(world)) return contents;
+  const bool fits =
+      size.x >= kLeastPaneUnasked.x && size.y >= kLeastPaneUnasked.y && world.nodes() <= kMostNodesUnasked;
+  return fits ? context.strip : std::nullopt;
+}
+
+}  // namespace
 
 void Stage::Scene::open_tapped(const StageContext& context) {
   if (context.read_only || diagram_input.tapped == kNobody) return;
   context.selection.node(diagram_input.tapped);
-  menus.open({Pick::Kind::node, diagram_input.tapped, kNobody, kNoRecord});
+  if (context.asked && !diagram_input.query.empty() && console_of(context.timeline.world().hosts()))
+    *context.asked = diagram_input.query;
+  else
+    menus.open({Pick::Kind::node, diagram_input.tapped, kNobody, kNoRecord});
 }
 
 void Stage::Scene::draw_diagrams(const StageContext& context, std::vector<Command>& commands) {
@@ -27,25 +58,22 @@ void Stage::Scene::draw_diagrams(const StageContext& context, std::vector<Comman
 
 /// Takes its room from the bottom of the pane.
 void Stage::Scene::draw_strip(const StageContext& context) {
-  constexpr std::size_t kMostNodesUnasked = 12;
-  constexpr Point kLeastPaneUnasked{460, 330};
   const Point size = pane.size();
-  // Shelves and tenants are their families' own pictures at the nodes, which a strip would only repeat.
-  const bool gives_way = size.x < kLeastPaneUnasked.x || size.y < kLeastPaneUnasked.y || shelves || tenants ||
-                         context.timeline.world().nodes() > kMostNodesUnasked;
-  if (!context.strip || (context.strip_is_optional && gives_way)) return strip.hide();
+  const std::optional<DiagramKind> kind = diagram_under_nodes(context, size);
+  if (!kind) return strip.hide();
   StageContext own = context;
-  own.picture = picture_of(*context.strip);
+  own.picture = picture_of(*kind);
   own.pointed = kNobody;
   strip.follow(own);
   strip_picture.follow(own.picture, context.scenario, context.timeline, context.index.edition());
   constexpr float kRoomForNodes = 250;
   constexpr float kLeastStrip = 140;
   const float height = std::min({320.0f, size.y / 2, std::max(kLeastStrip, size.y - kRoomForNodes)});
-  const Box room{{pane.min.x, std::round(pane.max.y - (context.strip_is_optional
-                                                           ? std::min(height, std::max(kLeastStrip, size.y * 0.38f))
-                                                           : height))},
-                 pane.max};
+  const Box room{
+      {pane.min.x, std::round(pane.max.y - (context.strip_is_optional && !diagram_of_contents(context.timeline.world())
+                                                ? std::min(height, std::max(kLeastStrip, size.y * 0.38f))
+                                                : height))},
+      pane.max};
   pane.max.y = room.min.y;
   ImGui::GetWindowDrawList()->AddRectFilled(px(room.min), {room.max.x, room.min.y + context.ui.theme.hairline()},
                                             context.ui.theme.colours.hairline);

@@ -9,9 +9,7 @@
 #include "web/views/scene/layout/overlay.h"
 #include "web/views/scene/lesson/card_deck.h"
 #include "web/views/scene/menus.h"
-#include "web/views/scene/paint/shelves.h"
 #include "web/views/scene/paint/showcase.h"
-#include "web/views/scene/paint/tenants.h"
 #include "web/views/scene/stage.h"
 #include "web/views/scene/walk.h"
 
@@ -23,7 +21,6 @@ struct Stage::Scene {
   std::uint64_t fingerprint = 0;
   std::uint64_t presence = 0;
   Point planned_for;  ///< the size of the pane, in coarse steps
-  std::size_t logs = 1;
 
   Layout plan;  ///< before it is stretched to the picture
   Layout layout;
@@ -41,8 +38,6 @@ struct Stage::Scene {
   Standings standings;
   PoolMeters meters;
   Captions captions;
-  std::unique_ptr<Shelves> shelves;  ///< null unless nodes keep logs
-  std::unique_ptr<Tenants> tenants;  ///< null unless there is a cluster with a console
   Showcase showcase;
   LivePicture lesson;
   CardDeck cards;
@@ -64,15 +59,12 @@ struct Stage::Scene {
   double hovered_since = 0;
   bool waits_for_tip = false;
   bool hover_changed = false;
-  bool pointed_anew = false;  ///< at another log
 
   // stage.cpp
   void refresh(const StageContext& context);
   void make_frame(const StageContext& context);
   void plan_layout(const StageContext& context);
-  void follow_logs(const StageContext& context);
   void point_at(const StageContext& context, bool inside);
-  void point_at_logs(const StageContext& context, bool inside);
   void act_on(const StageContext& context, const Gestures::Action& action, std::vector<Command>& commands);
   void go_along(const StageContext& context);
   void paint(const StageContext& context);

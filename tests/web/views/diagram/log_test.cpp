@@ -98,4 +98,19 @@ TEST_CASE("the log of a scenario without a picture can be read at any size", "[f
   }
 }
 
+TEST_CASE("a broker whose process has ended shows the logs that it has kept", "[full]") {
+  Easel easel;
+  easel.open(std::get<Scenario>(load_scenario(R"({"version": 1, "until": "20s", "nodes": [
+    {"name": "k", "role": "kafka.controller"}, {"name": "p", "role": "kafka.producer", "config": {"keys": 5}},
+    {"name": "b1..b3", "role": "kafka.broker", "config": {"default.replication.factor": 3, "num.partitions": 1}}],
+    "faults": [{"at": "8s", "do": "tell", "node": "b1", "request": {"stop": {"signal": "kill"}}}]})",
+                                              "killed")),
+             DiagramKind::log);
+  easel.draw(ms(7999));
+  REQUIRE_FALSE(easel.marks("of orders-0 on b1").empty());
+  const std::string last = easel.marks("of orders-0 on b1").back().words;
+  easel.draw(ms(8100));
+  CHECK_FALSE(easel.marks(last.substr(0, last.find(':'))).empty());
+}
+
 }  // namespace netsplit::log_test

@@ -58,19 +58,14 @@ TEST_CASE("A selected node that is absent has no button", "[picture][full]") {
   }
 }
 
-TEST_CASE("On a phone, partitions keep their names and the legend has one line", "[picture][full]") {
+TEST_CASE("On a phone, a lesson shows the partitions of its brokers by name", "[picture][full]") {
   LoneStage stage;
+  stage.in_lesson = true;
   stage.open(std::get<Scenario>(load_builtin("kafka/where_does_it_go")));
   stage.timeline->seek(ms(8000));
-  for (const char* badge : {"", "Broken"}) {
-    stage.badge = badge;
-    stage.draw(kPhone);
-    const auto strips = stage.boxes("stage.log.");
-    REQUIRE_FALSE(strips.empty());
-    CHECK(stage.boxes("stage.partition.").size() == strips.size());
-    REQUIRE_FALSE(stage.boxes("stage.key.").empty());
-    for (const auto& key : stage.boxes("stage.key.")) CHECK(key.box.min.y >= kPhone.y - 18);
-  }
+  stage.draw(kPhone);
+  CHECK_FALSE(stage.boxes("diagram.text.orders-0").empty());
+  CHECK_FALSE(stage.boxes("diagram.mark.Entry ").empty());
 }
 
 TEST_CASE("A legend names only what is on the stage or was just now", "[picture]") {

@@ -72,6 +72,7 @@ class LoneStage {
   std::unique_ptr<Stage> stage;
   Selection selection;
   std::string badge;
+  bool in_lesson = false;
 
  private:
   void frame(ImVec2 size) {
@@ -92,7 +93,8 @@ class LoneStage {
                          .index = index_,
                          .real_seconds = seconds_ += 0.05,
                          .badge = badge,
-                         .badge_tone = Tone::bad};
+                         .badge_tone = Tone::bad,
+                         .in_lesson = in_lesson};
     context.ui.touch = size.x < 500;
     std::vector<Command> commands;
     stage->draw(context, {0, 0}, size, commands);

@@ -32,9 +32,7 @@ class StageFaults {
       else if (discs_.size() <= kAlwaysNamed)
         faults += disc.name + " has no name; ";
     }
-    if (discs_.size() <= kAlwaysNamed && stage_.boxes("stage.partition.").size() < stage_.boxes("stage.log.").size())
-      faults += "a partition has no name; ";
-    for (const char* prefix : {"stage.area.", "stage.log.", "stage.badge", "stage/"})
+    for (const char* prefix : {"stage.area.", "stage.badge", "stage/"})
       for (const Named& other : stage_.boxes(prefix)) texts.push_back({prefix + other.name, other.box});
     for (std::size_t i = 0; i < texts.size(); ++i) {
       faults += of_covering(texts[i]);
@@ -90,7 +88,7 @@ class StageFaults {
 /// All that is wrong with the picture at this size, also with a badge and with a selected node; empty if nothing is.
 inline std::string stage_faults(LoneStage& stage, ImVec2 size) {
   const World& world = stage.timeline->world();
-  std::string faults = StageFaults::of_areas(lay_out_to_fit(world, stage.scenario, point(size), 3));
+  std::string faults = StageFaults::of_areas(lay_out_to_fit(world, stage.scenario, point(size)));
   stage.selection.clear();
   stage.badge.clear();
   stage.draw(size);

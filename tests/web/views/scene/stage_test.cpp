@@ -443,25 +443,6 @@ TEST_CASE("A meter counts a pool's connections and the requests that wait for on
   CHECK(read("payments") == PoolMeter{});
 }
 
-TEST_CASE("The legend names all twelve workloads of a cluster", "[picture][full]") {
-  constexpr int kWorkloads = 12;
-  const auto name = [](int i) { return "workload-" + std::to_string(i); };
-  std::string pods;
-  for (int i = 0; i < kWorkloads; ++i)
-    pods += fmt::format(R"({0}{{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {{"name": "{1}"}}, "spec": {{
-      "selector": {{"matchLabels": {{"app": "{1}"}}}}, "template": {{"metadata": {{"labels": {{"app": "{1}"}}}},
-      "spec": {{"containers": [{{"name": "web", "image": "web:1"}}]}}}}}}}})",
-                        i == 0 ? "" : ",", name(i));
-  const std::string cluster = R"({"version": 1, "until": "20s", "nodes": [
-    {"name": "etcd", "role": "kubernetes.etcd"}, {"name": "api", "role": "kubernetes.api_server"},
-    {"name": "controllers", "role": "kubernetes.controller_manager"}, {"name": "scheduler", "role": "kubernetes.scheduler"},
-    {"name": "n1", "role": "kubernetes.node"},
-    {"name": "you", "role": "kubernetes.kubectl", "config": {"manifests": [)" +
-                              pods + "]}}]}";
-  const Desk desk(cluster.c_str(), {696, 488}, ms(15'000));
-  for (int i = 0; i < kWorkloads; ++i) CHECK(desk.shows("stage.legend." + name(i)));
-}
-
 TEST_CASE("Message kinds that share a hue share an entry of the legend", "[picture]") {
   const std::vector<LegendEntry> merged =
       merged_by_colour(std::vector<LegendEntry>{{1, "probe"}, {2, "reply"}, {1, "alive"}});

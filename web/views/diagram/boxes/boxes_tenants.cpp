@@ -119,6 +119,12 @@ void paint_machine_labels(const Scene& scene, const Place& machine, const Box& l
   }
 }
 
+std::string describing_line(const std::string& noun, const facts::Tenant& tenant) {
+  const std::size_t slash = tenant.workload.find('/');
+  return fmt::format("describe {} {}", noun, tenant.name) +
+         (slash == std::string::npos ? "" : " -n " + tenant.workload.substr(0, slash));
+}
+
 std::string contents_sentence(const Place& machine) {
   std::string names;
   for (const Tile& tile : machine.tiles)
@@ -245,6 +251,7 @@ void paint_tiles(const Scene& scene, const Place& machine) {
       scene.canvas.begin_moving();
     }
     paint_tile(scene, &machine, tile, box);
+    if (!tile.is_gone) scene.canvas.query(box, describing_line(machine.hosting->noun, tile.tenant));
     scene.canvas.end_moving();
   }
 }

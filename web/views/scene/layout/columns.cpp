@@ -334,17 +334,6 @@ void find_columns(std::vector<LayoutNode>& nodes, const std::vector<Caller>& cal
   }
 }
 
-bool services_use_logs(std::span<const LayoutNode> nodes, const std::vector<Caller>& callers) {
-  const auto answers = [&](std::size_t node, std::string_view contract) {
-    return node < nodes.size() && contract_of_role(nodes[node].role) == contract;
-  };
-  for (const Caller& caller : callers)
-    for (const Caller::Ask& ask : caller.asks)
-      if (!ask.whom.empty() && answers(caller.first, "service") && answers(index_of(ask.whom.front()), kLogContract))
-        return true;
-  return false;
-}
-
 bool flows(std::span<const LayoutNode> nodes) {
   const auto any = [&](auto fits) { return std::any_of(nodes.begin(), nodes.end(), fits); };
   if (any([](const LayoutNode& n) { return n.column < 0 || !n.region.empty() || !n.rack.empty(); })) return false;

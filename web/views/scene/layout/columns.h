@@ -15,9 +15,6 @@ void add_calls_by_name(std::vector<Caller>& callers, std::span<const Role> roles
 /// services, and services call queues and stores. With only servers and their clients, it changes nothing.
 void find_columns(std::vector<LayoutNode>& nodes, const std::vector<Caller>& callers);
 
-/// Whether a service calls a node that keeps logs. Such a system is laid out by its calls, and not around its logs.
-bool services_use_logs(std::span<const LayoutNode> nodes, const std::vector<Caller>& callers);
-
 /// Whether the nodes have columns, and no regions or racks. Zones count only in a system of services, where they become bands.
 bool flows(std::span<const LayoutNode> nodes);
 

@@ -71,15 +71,13 @@ Box centred(Point centre, Point size) { return {centre - size * 0.5f, centre + s
 constexpr std::size_t kOpposite = 4;  ///< among the places beside a mark
 
 /// The best position first, then the usual one, the sides, the opposite position and the corners.
-std::array<Box, 9> places_beside(const LabelWish& w, Point size) {
+std::array<Box, 8> places_beside(const LabelWish& w, Point size) {
   const float out = w.radius + 3;
   const Point half = size * 0.5f;
   const float slant = out * 0.75f;
   const float first = w.above ? -1.0f : 1.0f;
   const auto at = [&](float x, float y) { return centred(w.anchor + Point{x, y}, size); };
-  const Box usual = at(0, first * (out + half.y));
-  return {w.left ? at(-out - half.x, 0) : usual,
-          usual,
+  return {at(0, first * (out + half.y)),
           at(out + half.x, 0),
           at(-out - half.x, 0),
           at(0, -first * (out + half.y)),

@@ -14,7 +14,6 @@ struct LabelWish {
   Point size;
   bool above = false;     ///< above is the best place, not below
   bool must = false;      ///< may move away from its mark, on a leader line, when there is no room beside it
-  bool left = false;      ///< the left side is better still
   Point short_size = {};  ///< of a shorter text that will do where there is no room for `size`; empty if there is none
   bool may_leave = true;  ///< Without this, even a name that must be shown gets no leader line.
   bool rather_whole = false;  ///< It moves along its mark before it is shortened.

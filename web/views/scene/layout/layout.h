@@ -52,14 +52,6 @@ struct LayoutCluster {
   std::size_t size = 0;
 };
 
-/// Room for the logs of a node.
-struct LayoutShelf {
-  std::size_t node = 0;
-  Box box;
-  std::size_t rows = 0;  ///< so many logs at most
-  bool apart = false;    ///< the shelf is not beside its node, so it shows the node's name
-};
-
 /// Positions in units of pixels at rest: a node's disc is kNodeRadius large. The scene's centre is at the origin.
 struct Layout {
   static constexpr float kNodeRadius = 22;
@@ -70,12 +62,10 @@ struct Layout {
   std::vector<Point> nodes;
   std::vector<float> radii;             ///< by node; 0 for an absent node, which lies at the centre of its role's nodes
   std::vector<bool> name_above;         ///< by node: away from the middle of its ring, where its links are
-  std::vector<bool> name_left;          ///< by node: all its links go to the right
   std::vector<bool> has_meter_room;     ///< by node: there is room for a meter below its name
   std::vector<std::size_t> cluster_of;  ///< by node
   std::vector<LayoutCluster> clusters;
   std::vector<LayoutArea> areas;  ///< regions before their zones
-  std::vector<LayoutShelf> shelves;
   Box box;
   Detours detours;
   bool banded = false;  ///< Zones are bands across the columns, so each tier has links to all zones of the next.

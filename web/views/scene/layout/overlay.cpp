@@ -35,13 +35,8 @@ std::vector<Box> cells(const Layout& layout, const Camera& camera) {
     const float r = layout.radii[i] * camera.zoom();
     const float wide = std::max(r + 4, kHalfText);
     const bool above = layout.name_above[i];
-    if (layout.name_left[i])
-      found.push_back(Box{at - Point{2 * kHalfText, 0}, at}.grown(r + 4));
-    else
-      found.push_back({at - Point{wide, r + (above ? kText : 4)}, at + Point{wide, r + (above ? 4 : kText)}});
+    found.push_back({at - Point{wide, r + (above ? kText : 4)}, at + Point{wide, r + (above ? 4 : kText)}});
   }
-  for (const LayoutShelf& shelf : layout.shelves)
-    found.push_back({camera.to_screen(shelf.box.min), camera.to_screen(shelf.box.max)});
   return found;
 }
 

@@ -4,9 +4,8 @@
 
 namespace netsplit {
 
-/// The layout for a stage of this size. Where the usual one would be drawn small, it takes the shape that is drawn largest, and
-/// makes room for the text that does not shrink with the picture.
-Layout lay_out_to_fit(const World& world, const Scenario& scenario, Point stage, std::size_t logs,
+/// The layout for a stage of this size. Where the usual one would be drawn small, it takes the shape that is drawn largest.
+Layout lay_out_to_fit(const World& world, const Scenario& scenario, Point stage,
                       const LessonPicture* picture = nullptr);
 
 }  // namespace netsplit

@@ -6,15 +6,11 @@
 #include <utility>
 
 #include "core/protocols/catalog.h"
-#include "core/protocols/console_of.h"
 #include "core/scenario/document/document.h"
 #include "web/model/nodes/account_labels.h"
 #include "web/views/common/background.h"
-#include "web/views/common/log_marks.h"
-#include "web/views/scene/layout/cluster_layout.h"
 #include "web/views/scene/layout/columns.h"
 #include "web/views/scene/layout/lane_layout.h"
-#include "web/views/scene/layout/log_layout.h"
 
 namespace netsplit {
 namespace {
@@ -308,21 +304,15 @@ bool UsedLinks::abandoned(NodeId from, NodeId to, Time now) const {
   return others > 0 && sent_[index_of(from)] - last.number >= kTurnsMissed * others;
 }
 
-Layout lay_out_system(const World& world, const Scenario& scenario, float aspect, std::size_t logs, float shelf_height,
-                      const LessonPicture* picture) {
+Layout lay_out_system(const World& world, const Scenario& scenario, float aspect, const LessonPicture* picture) {
   std::vector<LayoutNode> nodes;
-  bool has_logs = false;
   for (const HostSpec& host : world.hosts()) {
     const RoleEntry* role = find_role(host.role_name);
     const bool absent =
         world.state(node_id(nodes.size())) == HostState::absent || (picture && !picture->shows(host.name));
-    has_logs = has_logs || (role && role->contract == kLogContract);
     nodes.push_back(
         {host.name, host.region, host.zone, host.role_name, role && role->contract.empty(), host.rack, absent});
   }
-  if (const Console* console = console_of(world.hosts());
-      console && arrangement_of(scenario.view.layout) == Arrangement::region)
-    return lay_out_cluster(nodes, console->machine, aspect, logs > 0);
   // A comparison that places its servers names each system by a rack.
   if (std::any_of(nodes.begin(), nodes.end(), [](const LayoutNode& n) { return !n.rack.empty(); }) &&
       arrangement_of(scenario.view.layout) == Arrangement::region && scenario.document().compares())
@@ -334,8 +324,7 @@ Layout lay_out_system(const World& world, const Scenario& scenario, float aspect
   const std::span<const Caller> written_callers = scenario.document().callers();
   std::vector<Caller> callers(written_callers.begin(), written_callers.end());
   add_calls_by_name(callers, scenario.spec.roles, nodes);
-  if (!has_logs || services_use_logs(nodes, callers)) find_columns(nodes, callers);
-  if (has_logs) return lay_out_logs(nodes, arrangement_of(scenario.view.layout), aspect, logs, shelf_height);
+  find_columns(nodes, callers);
   return lay_out(nodes, arrangement_of(scenario.view.layout), aspect);
 }
 

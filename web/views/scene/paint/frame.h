@@ -95,9 +95,9 @@ struct Frame {
   Ways ways;
 };
 
-/// Where the nodes of a system stand, as its scenario says it. Those that keep logs get room for so many.
-Layout lay_out_system(const World& world, const Scenario& scenario, float aspect, std::size_t logs = 0,
-                      float shelf_height = 1, const LessonPicture* picture = nullptr);
+/// Where the nodes of a system stand, as its scenario says it.
+Layout lay_out_system(const World& world, const Scenario& scenario, float aspect,
+                      const LessonPicture* picture = nullptr);
 
 /// Reuses the memory of the previous frame of the same layout, and whatever in it is still valid.
 Frame compose(const StageContext& context, const Layout& layout, const Camera& camera, const UsedLinks& used,

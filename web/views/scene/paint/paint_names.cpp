@@ -166,7 +166,6 @@ std::vector<Name> names_to_place(const Picture& p, std::vector<LabelWish>& wishe
     if (details.y > 0) wish.short_size = {width + 4, line};
     wish.rather_whole = name.caption != nullptr || p.lesson != nullptr;
     wish.above = p.layout.name_above[index_of(c.node)];
-    wish.left = p.layout.name_left[index_of(c.node)];
     wish.must = c.rank < 2 || few;
     wish.may_leave = c.rank < 2 || p.layout.seen() <= kAlwaysNamed;
     wishes.push_back(wish);

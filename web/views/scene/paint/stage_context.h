@@ -20,6 +20,7 @@ struct ChainMark;
 struct DiagramInput {
   NodeId tapped = kNobody;
   std::optional<Time> seek = {};
+  std::string query = {};  ///< For the console, about what was tapped within the node.
 };
 
 /// What a frame of the stage is drawn from.

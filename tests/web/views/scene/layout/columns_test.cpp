@@ -58,7 +58,7 @@ TEST_CASE("The shop reads along its calls, each zone is a band, and nothing over
   const auto& hosts = shop.scenario.spec.hosts;
   for (const float aspect : {0.5f, 1.0f, 1.6f}) {
     INFO(aspect);
-    const Layout layout = lay_out_system(shop.timeline->world(), shop.scenario, aspect, 6);
+    const Layout layout = lay_out_system(shop.timeline->world(), shop.scenario, aspect);
     const auto along = [&](std::string_view name) {
       const Point at = layout.nodes[index_of(shop.node(name))];
       return aspect < 0.8f ? at.y : at.x;
@@ -67,13 +67,11 @@ TEST_CASE("The shop reads along its calls, each zone is a band, and nothing over
     for (std::size_t i = 1; i < std::size(way); ++i) CHECK(along(way[i]) > along(way[i - 1]) + 80);
     for (const char* callee : {"cache", "payments"}) CHECK(along(callee) > along("api1") + 80);
     REQUIRE(layout.areas.size() == 3);
-    REQUIRE(layout.shelves.size() == 3);
     for (std::size_t i = 0; i < hosts.size(); ++i) {
       INFO(hosts[i].name);
       for (std::size_t j = 0; j < i; ++j) CHECK(distance(layout.nodes[i], layout.nodes[j]) > 80);
       const Box disc = Box{layout.nodes[i], layout.nodes[i]}.grown(Layout::kNodeRadius);
       for (const LayoutArea& zone : layout.areas) CHECK(zone.box.overlaps(disc) == (zone.name == hosts[i].zone));
-      for (const LayoutShelf& shelf : layout.shelves) CHECK_FALSE(shelf.box.overlaps(disc));
     }
     for (const LayoutArea& zone : layout.areas)
       for (const LayoutArea& other : layout.areas) CHECK(zone.box.overlaps(other.box) == (&zone == &other));

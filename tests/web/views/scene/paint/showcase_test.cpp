@@ -3,7 +3,7 @@
 #include <string>
 
 #include "tests/web/app/desk.h"
-#include "web/views/scene/paint/shelves.h"
+#include "web/views/scene/paint/paint.h"
 
 namespace netsplit::showcase_test {
 namespace {
@@ -70,13 +70,6 @@ TEST_CASE("The text view has the exhibits, and a click on a row selects its node
   desk.click(ImVec2{card.min.x + 30, card.max.y - 36});  // the last row, above the note
   desk.rest(20);
   CHECK(desk.page.mirror.find("Selected: edge-syd") != std::string::npos);
-}
-
-TEST_CASE("A record's key is shown as a bare number", "[showcase]") {
-  CHECK(key_in({.text = "1:17"}) == "1");
-  CHECK(key_in({.text = "12:null"}) == "12");
-  CHECK(key_in({.text = "17"}).empty());
-  CHECK(key_in({.text = "commit"}).empty());
 }
 
 }  // namespace netsplit::showcase_test
