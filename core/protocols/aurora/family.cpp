@@ -112,7 +112,8 @@ const Family& family() {
                                   .health_probe = &health_probe,
                                   .exhibits = &add_exhibits,
                                   .transport = Transport::tcp,
-                                  .facts = &fact_sources};
+                                  .facts = &fact_sources,
+                                  .diagram = DiagramKind::log};
   return kFamily;
 }
 

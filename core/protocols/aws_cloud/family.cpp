@@ -90,7 +90,8 @@ const Family& family() {
                                   .complete_roles = &complete_cloud,
                                   .health_probe = &health_probe,
                                   .transport = Transport::tcp,
-                                  .facts = &fact_sources};
+                                  .facts = &fact_sources,
+                                  .diagram = DiagramKind::boxes};
   return kFamily;
 }
 

@@ -54,7 +54,8 @@ const Family& family() {
                                   .synonyms = kSynonyms,
                                   .health_probe = &health_probe,
                                   .transport = Transport::udp,
-                                  .facts = &fact_sources};
+                                  .facts = &fact_sources,
+                                  .diagram = DiagramKind::copy};
   return kFamily;
 }
 

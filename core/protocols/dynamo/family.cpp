@@ -93,7 +93,8 @@ const Family& family() {
       .contenders = [] { return std::span<const Contender>(kContenders); },
       .synonyms = kSynonyms,
       .health_probe = &health_probe,
-      .facts = &fact_sources};
+      .facts = &fact_sources,
+      .diagram = DiagramKind::copy};
   return kFamily;
 }
 

@@ -105,7 +105,8 @@ const Family& family() {
                                   .terms = kTerms,
                                   .contenders = [] { return std::span<const Contender>(kContenders); },
                                   .health_probe = &health_probe,
-                                  .facts = [] { return std::span<const FactSource>(kFacts); }};
+                                  .facts = [] { return std::span<const FactSource>(kFacts); },
+                                  .diagram = DiagramKind::log};
   return kFamily;
 }
 

@@ -87,7 +87,8 @@ const Family& family() {
                                   .terms = kTerms,
                                   .contenders = [] { return std::span<const Contender>(kContenders); },
                                   .health_probe = &health_probe,
-                                  .facts = &fact_sources};
+                                  .facts = &fact_sources,
+                                  .diagram = DiagramKind::log};
   return kFamily;
 }
 

@@ -122,7 +122,8 @@ const Family& family() {
       .health_probe = &health_probe,
       .exporters = kExporters,
       .transport = Transport::tcp,
-      .facts = &fact_sources};
+      .facts = &fact_sources,
+      .diagram = DiagramKind::log};
   return kFamily;
 }
 

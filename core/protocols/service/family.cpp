@@ -147,7 +147,8 @@ const Family& family() {
                                   .health_probe = &health_probe,
                                   .products = &kProductTable,
                                   .transport = Transport::tcp,
-                                  .facts = &fact_sources};
+                                  .facts = &fact_sources,
+                                  .diagram = DiagramKind::queue};
   return kFamily;
 }
 

@@ -4,26 +4,63 @@
 #include <array>
 #include <utility>
 
+#include "core/contracts/facts/gate.h"
+#include "core/protocols/facts.h"
 #include "core/protocols/family.h"
-#include "core/scenario/teaching/diagram_spec.h"
 
 namespace netsplit {
+namespace {
+
+bool has_role(const Family& family, const HostSpec& host) {
+  return std::any_of(family.roles.begin(), family.roles.end(),
+                     [&](const RoleEntry& role) { return role.name == host.role_name; });
+}
+
+bool only_asks(const HostSpec& host) {
+  const RoleEntry* role = find_role(host.role_name);
+  return role && role->contract.empty();
+}
+
+/// Whether something at this node can turn a call back, or send it another way.
+bool has_gate(const World& world, NodeId node) {
+  const auto routes = facts_of<facts::GateRoute>(world, node);
+  return std::any_of(routes.begin(), routes.end(),
+                     [](const auto& route) { return route.breaker || !route.group.empty(); }) ||
+         !facts_of<facts::GateBucket>(world, node).empty() || !facts_of<facts::GateProxy>(world, node).empty() ||
+         !facts_of<facts::GateSampler>(world, node).empty();
+}
+
+}  // namespace
 
 std::optional<DiagramKind> default_diagram(std::span<const HostSpec> hosts) {
+  constexpr std::size_t kMostLanes = 12;
+  bool has_queues = false;
   for (const Family* family : families()) {
     if (!family->diagram) continue;
     std::size_t own = 0;
-    std::size_t others = 0;
+    std::size_t own_servers = 0;
     for (const HostSpec& host : hosts) {
-      const auto is_it = [&](const RoleEntry& role) { return role.name == host.role_name; };
-      if (std::any_of(family->roles.begin(), family->roles.end(), is_it))
-        ++own;
-      else if (const RoleEntry* role = find_role(host.role_name); !role || !role->contract.empty())
-        ++others;
+      own += has_role(*family, host) ? 1 : 0;
+      own_servers += has_role(*family, host) && !only_asks(host) ? 1 : 0;
     }
-    if (own > others) return family->diagram;
+    if (own == 0) continue;
+    const auto is_other = [&](const HostSpec& host) { return !has_role(*family, host) && !only_asks(host); };
+    if (family->diagram == DiagramKind::queue)
+      has_queues = has_queues || own_servers > 0;
+    else if (std::cmp_greater(own, std::count_if(hosts.begin(), hosts.end(), is_other)))
+      return family->diagram;
   }
-  return std::nullopt;
+  if (has_queues) return DiagramKind::queue;
+  if (!hosts.empty() && hosts.size() <= kMostLanes) return DiagramKind::timeline;
+  return std::any_of(hosts.begin(), hosts.end(), only_asks) ? std::optional(DiagramKind::chart) : std::nullopt;
+}
+
+std::vector<DiagramSpec> with_companions(const PictureDiagrams& diagrams, const World& start) {
+  std::vector<DiagramSpec> all = diagrams.all;
+  if (!diagrams.has_companions) return all;
+  for (std::size_t i = 0; all.back().kind == DiagramKind::queue && i < start.nodes(); ++i)
+    if (has_gate(start, node_id(i))) all.push_back({DiagramKind::gate});
+  return all;
 }
 
 const std::shared_ptr<const LessonPicture>& picture_of(DiagramKind kind) {
@@ -32,7 +69,7 @@ const std::shared_ptr<const LessonPicture>& picture_of(DiagramKind kind) {
     for (std::size_t i = 0; i < all.size(); ++i) {
       auto picture = std::make_shared<LessonPicture>();
       picture->diagrams =
-          std::make_shared<const PictureDiagrams>(PictureDiagrams{{DiagramSpec{static_cast<DiagramKind>(i)}}});
+          std::make_shared<const PictureDiagrams>(PictureDiagrams{{DiagramSpec{static_cast<DiagramKind>(i)}}, true});
       all[i] = std::move(picture);
     }
     return all;

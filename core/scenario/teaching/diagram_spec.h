@@ -45,6 +45,7 @@ inline constexpr std::string_view kGateKinds[] = {"sampler", "breaker", "bucket"
 struct PictureDiagrams {
   static constexpr std::size_t kMost = 3;
   std::vector<DiagramSpec> all;
+  bool has_companions = false;  ///< Nobody has chosen them, so the run may add others (default_diagram.h).
 };
 
 }  // namespace netsplit

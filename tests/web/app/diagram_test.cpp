@@ -159,7 +159,7 @@ TEST_CASE("a system that only has a store among its services gets no diagram of 
   Desk desk;
   open_own(desk, R"({"version": 2, "until": "3s", "nodes": [{"name": "s1..s3", "role": "raft.server"},
     {"name": "web1..web3", "role": "service"}]})");
-  CHECK_FALSE(desk.has_widget("diagram"));
+  CHECK(desk.widgets("diagram.mark.Entry ").empty());
 }
 
 TEST_CASE("a figure is saved as SVG with its diagram and its description") {

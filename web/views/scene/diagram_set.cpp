@@ -5,6 +5,7 @@
 #include <cmath>
 #include <utility>
 
+#include "core/scenario/teaching/default_diagram.h"
 #include "web/base/words.h"
 #include "web/views/diagram/boxes/boxes_diagram.h"
 #include "web/views/diagram/chart/chart_diagram.h"
@@ -91,7 +92,7 @@ void DiagramSet::begin(const Scenario& scenario, const Timeline& shown) {
   replayed_.clear();
   present_.clear();
   replay_.emplace(scenario, shown, picture_);
-  specs_ = picture_->diagrams->all;
+  specs_ = with_companions(*picture_->diagrams, replay_->timeline().world());
   for (const DiagramSpec& spec : specs_) replayed_.push_back(make_primitive({spec, *picture_}));
 }
 

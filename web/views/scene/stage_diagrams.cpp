@@ -30,7 +30,8 @@ std::optional<DiagramKind> diagram_under_nodes(const StageContext& context, Poin
     if (const auto contents = diagram_of_contents(world)) return contents;
   const bool fits =
       size.x >= kLeastPaneUnasked.x && size.y >= kLeastPaneUnasked.y && world.nodes() <= kMostNodesUnasked;
-  return fits ? context.strip : std::nullopt;
+  const bool is_general = context.strip == DiagramKind::timeline || context.strip == DiagramKind::chart;
+  return fits && !is_general ? context.strip : std::nullopt;
 }
 
 }  // namespace
