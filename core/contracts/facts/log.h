@@ -31,6 +31,7 @@ struct LogEntry {
   bool promised = false;  ///< Somebody relies on it, even before it is committed.
   std::uint64_t id = 0;   ///< A queue::MessageId that names it in other logs too; 0 if there is none.
   Handling handling = {};
+  std::string short_group = {};  ///< The number of its group, which stands in the cell: "2". May be empty.
   bool operator==(const LogEntry&) const = default;
 };
 

@@ -40,6 +40,7 @@ void add_content(const Producer& producer, const Records& record, facts::LogEntr
     entry.text = event.type.empty() ? event.subject : event.subject + ": " + event.type;
     entry.short_text = event.type.empty() ? event.subject.substr(event.subject.rfind(' ') + 1) : event.type;
     entry.group = event.subject;
+    entry.short_group.clear();
     const auto first =
         std::find_if(listed.begin(), listed.end(), [&](const ListedEvent& e) { return e.subject == event.subject; });
     entry.hue = static_cast<std::uint64_t>(first - listed.begin());
@@ -51,6 +52,7 @@ facts::LogEntry record_entry(const World& world, const Stored& stored, const Rec
   entry.id = subject_of(record);
   if (record.key != kNoKey) {
     entry.group = fmt::format("key {}", record.key);
+    entry.short_group = fmt::format("k{}", record.key);
     entry.hue = record.key;
   }
   if (const auto* producer =

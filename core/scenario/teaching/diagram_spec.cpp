@@ -3,7 +3,7 @@
 namespace netsplit {
 namespace {
 
-constexpr std::string_view kLogLayers[] = {"commit", "timers", "votes", "readers", "lag", "links", "losses"};
+constexpr std::string_view kLogLayers[] = {"commit", "timers", "votes", "readers", "lag", "links", "losses", "terms"};
 
 constexpr std::string_view kTimelineLayers[] = {"messages", "values", "operations",    "bars",
                                                 "stamps",   "dials",  "contradictions"};

@@ -126,6 +126,7 @@ void take_look(const facts::LogEntry& from, facts::LogEntry& to) {
   to.text = from.text;
   to.short_text = from.short_text;
   to.group = from.group;
+  to.short_group = from.short_group;
   to.hue = from.hue;
 }
 

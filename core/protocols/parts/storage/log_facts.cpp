@@ -11,6 +11,7 @@ namespace netsplit::parts {
 
 facts::LogEntry command_fact(Index position, Term term, std::string_view era, const Value& command) {
   facts::LogEntry fact{position, term, {}, {}, fmt::format("{} {}", era, term), term - std::min<Term>(term, 1)};
+  fact.short_group = std::to_string(term);
   if (const auto* request = command.as<kv::Request>()) {
     fact.text = kv::brief(request->op);
     fact.short_text = request->op.value;

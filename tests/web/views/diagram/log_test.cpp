@@ -1,6 +1,8 @@
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/generators/catch_generators.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
+#include <fstream>
+#include <string>
 
 #include "tests/web/views/diagram/easel.h"
 
@@ -111,6 +113,28 @@ TEST_CASE("a broker whose process has ended shows the logs that it has kept", "[
   const std::string last = easel.marks("of orders-0 on b1").back().words;
   easel.draw(ms(8100));
   CHECK_FALSE(easel.marks(last.substr(0, last.find(':'))).empty());
+}
+
+TEST_CASE("a short log is shown whole, with the term in each cell") {
+  std::string text;
+  std::getline(std::ifstream("tests/web/views/diagram/seven_logs.yaml"), text, '\0');
+  Easel easel;
+  easel.open(std::get<Scenario>(load_scenario(text, "seven_logs.yaml")), DiagramKind::log);
+  const diagram::Meaning& meaning = easel.draw(ms(2900), GENERATE(Point{860, 640}, Point{378, 400}));
+  const auto terms_of = [&](std::string_view node) {
+    std::string terms;
+    for (const auto& cell : easel.marks(std::string(" on ") + std::string(node) + ": ")) {
+      char last = '?';
+      for (const auto& written : meaning.texts)
+        if (cell.box.contains(written.box.centre())) last = written.words.back();
+      terms += last;
+    }
+    return terms;
+  };
+  CHECK(terms_of("L") == "1114455666");
+  CHECK(terms_of("d") == "111445566677");
+  CHECK(terms_of("f") == "11122233333");
+  CHECK(easel.unreadable().empty());
 }
 
 }  // namespace netsplit::log_test

@@ -22,8 +22,27 @@ void Painter::paint_stripes(const Box& box, ImU32 colour) {
   canvas_.unclip();
 }
 
+/// The term stands under the text. Where only one of them fits, it is the term.
+void Painter::paint_text_and_group(const facts::LogEntry& entry, const Box& box, ImU32 colour) {
+  const Type bold{colour, 14, true, Align::centre};
+  const Type small{colour, 12, false, Align::centre};
+  const std::string text = moment_.worded(entry.text);
+  const std::string short_text = moment_.worded(entry.short_text);
+  const float middle = box.centre().y + 1;
+  const Box upper{{box.min.x, std::max(box.min.y, middle - 15)}, {box.max.x, middle}};
+  const Box lower{{box.min.x, middle}, {box.max.x, std::min(box.max.y, middle + 14)}};
+  if (lower.size().y >= 12 && (canvas_.text_in(upper, text, bold) || canvas_.text_in(upper, short_text, bold))) {
+    if (!canvas_.text_in({lower.min + Point{2, 0}, lower.max - Point{2, 0}}, moment_.worded(entry.group), small))
+      canvas_.text_in(lower, entry.short_group, small);
+  } else if (!canvas_.text_in(box, fmt::format("{} · {}", text, entry.short_group), bold)) {
+    canvas_.text_in(box, entry.short_group, bold);
+  }
+}
+
 /// On one line, or on two, or else in short.
 void Painter::paint_entry_text(const facts::LogEntry& entry, const Box& box, ImU32 colour) {
+  if (!entry.short_group.empty() && subject_.shows("terms"))
+    return paint_text_and_group(entry, {box.min + Point{1, 0}, box.max - Point{1, 0}}, colour);
   if (box.size().x < 17) return;
   const Type type{colour, 14, true, Align::centre};
   const Type small{colour, 12, true, Align::centre};

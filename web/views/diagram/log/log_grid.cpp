@@ -14,6 +14,9 @@ constexpr float kLeastRow = 15;
 constexpr float kBandName = 14;
 constexpr float kBandGap = 4;
 
+/// So many columns, up to the limit. What lies too far back is given up, and the columns widen again.
+double within(double back, double limit) { return std::min(back, limit - 2 * (back - limit)); }
+
 class Layout {
  public:
   Layout(const Subject& subject, const Moment& moment, const Canvas& canvas)
@@ -230,8 +233,6 @@ class Layout {
     constexpr double kForLosses = 48;
     const double end = moment_.sliding(block.log->end);
     double wanted = 0;
-    // What lies too far back is given up, and the columns widen again.
-    const auto within = [](double back, double limit) { return std::min(back, limit - 2 * (back - limit)); };
     for (const Row& row : block.rows)
       wanted = std::max(wanted, within(end - moment_.sliding(row.copy->end) + kContext, for_copies));
     for (const LogTraffic::Group* group : block.groups) {
@@ -270,6 +271,8 @@ class Layout {
   void place_columns(float usual_pitch, bool as_bars) {
     constexpr float kPitchWithText = 28;
     constexpr float kLeastPitch = 7;
+    constexpr float kPitchWithTerm = 14;
+    constexpr float kShortLog = 16;
     const float width = grid_.right - grid_.left;
     const float widest = widest_text();
     const float wide_pitch =
@@ -285,6 +288,7 @@ class Layout {
     }
     columns = std::max(columns, std::clamp<double>(longest, std::floor(width / std::max(usual_pitch, wide_pitch)),
                                                    std::floor(width / usual_pitch)));
+    columns = std::max(columns, within(longest, std::min(kShortLog, width / kPitchWithTerm)));
     columns = std::min<double>(columns, std::clamp<float>(width / kLeastPitch, 2, facts::LogCopy::kMostEntries));
     grid_.pitch = width / static_cast<float>(columns);
     for (Block& block : grid_.blocks) {

@@ -55,6 +55,7 @@ class Painter {
   // log_cells.cpp
   void paint_entry(const facts::LogEntry& entry, const Box& box, const Look& look);
   void paint_entry_text(const facts::LogEntry& entry, const Box& box, ImU32 colour);
+  void paint_text_and_group(const facts::LogEntry& entry, const Box& box, ImU32 colour);
   void paint_stripes(const Box& box, ImU32 colour);
   void paint_tick(const Box& cell);
   std::string entry_sentence(const Block& block, const Row& row, const Cell& cell) const;
