@@ -11,7 +11,7 @@
 #include "core/protocols/facts.h"
 #include "core/protocols/family.h"
 #include "core/protocols/parts/health/quorum_probe.h"
-#include "core/protocols/parts/storage/decided_log.h"
+#include "core/protocols/parts/storage/log_facts.h"
 
 namespace netsplit::epaxos {
 namespace {
@@ -77,7 +77,19 @@ HealthProbe health_probe(const WorldSpec& spec) {
                                      [](const Server& server) { return parts::majority_view(server.config.members); });
 }
 
-constexpr std::array kFacts{node_facts<facts::LogCopy, &parts::read_decided_log<Server>>()};
+void read_log(const World& world, NodeId node, std::vector<facts::LogCopy>& out) {
+  const auto* server = world.role(node).as<Server>();
+  if (!server) return;
+  facts::LogCopy& copy = out.emplace_back(facts::LogCopy{{}, {}, 1});
+  std::uint64_t position = server->executions - server->latest.size();
+  for (const Server::Executed& done : server->latest) {
+    const auto* request = done.command.as<kv::Request>();
+    parts::add_decided(copy, ++position, server->core.log.rank_of(done.id.replica) + 1, {},
+                       request ? &request->op : nullptr, "no-op");
+  }
+}
+
+constexpr std::array kFacts{node_facts<facts::LogCopy, &read_log>()};
 
 }  // namespace
 

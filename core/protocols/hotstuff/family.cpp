@@ -12,7 +12,7 @@
 #include "core/protocols/hotstuff/server.h"
 #include "core/protocols/parts/health/quorum_probe.h"
 #include "core/protocols/parts/library.h"
-#include "core/protocols/parts/storage/decided_log.h"
+#include "core/protocols/parts/storage/log_facts.h"
 
 namespace netsplit::hotstuff {
 namespace {
@@ -91,7 +91,22 @@ HealthProbe health_probe(const WorldSpec& spec) {
   });
 }
 
-constexpr std::array kFacts{node_facts<facts::LogCopy, &parts::read_decided_log<Server>>()};
+/// A block is shown by its first command, in the hue of its leader's turn.
+void read_log(const World& world, NodeId node, std::vector<facts::LogCopy>& out) {
+  const auto* server = world.role(node).as<Server>();
+  if (!server) return;
+  facts::LogCopy& copy = out.emplace_back(facts::LogCopy{{}, {}, 1});
+  const Tree& tree = server->core.disk.tree;
+  const std::uint64_t top = tree.executed.height;
+  for (auto height = std::max(tree.pruned(), top - std::min(top, facts::LogCopy::kMostEntries)) + 1; height <= top;
+       ++height) {
+    const SignedBlock& block = tree.at(height);
+    parts::add_decided(copy, height, server->core.config.turn_of(block->view) + 1, {},
+                       block->commands.empty() ? nullptr : &block->commands.front()->op, "empty");
+  }
+}
+
+constexpr std::array kFacts{node_facts<facts::LogCopy, &read_log>()};
 
 }  // namespace
 

@@ -1,16 +1,35 @@
 #include "core/protocols/paxos/facts.h"
 
+#include <algorithm>
 #include <array>
 
-#include "core/protocols/parts/storage/decided_log.h"
+#include "core/protocols/parts/storage/log_facts.h"
 #include "core/protocols/paxos/server.h"
 #include "core/protocols/paxos/votes_facts.h"
 
 namespace netsplit::paxos {
+namespace {
+
+void read_log(const World& world, NodeId node, std::vector<facts::LogCopy>& out) {
+  const auto* server = world.role(node).as<multi::Server>();
+  if (!server) return;
+  facts::LogCopy& copy = out.emplace_back(facts::LogCopy{{}, {}, 1});
+  const parts::Log& log = server->core.disk.log;
+  const parts::Index chosen = server->core.chosen();
+  for (auto slot = std::max(log.base, chosen - std::min(chosen, facts::LogCopy::kMostEntries)) + 1; slot <= chosen;
+       ++slot) {
+    const parts::Entry& entry = log.at(slot);
+    const auto* request = entry.command.as<kv::Request>();
+    parts::add_decided(copy, slot, entry.term, "round", request ? &request->op : nullptr,
+                       entry.command.as<multi::NoOp>() ? "no-op" : "config");
+  }
+}
+
+}  // namespace
 
 std::span<const FactSource> fact_sources() {
   static constexpr std::array kSources{
-      node_facts<facts::LogCopy, &parts::read_decided_log<multi::Server>>(),
+      node_facts<facts::LogCopy, &read_log>(),
       node_facts<facts::Tally, &read_tallies>(),
       node_facts<facts::Voter, &read_voter>(),
       value_facts<facts::VoteCast, &read_cast>(),

@@ -5,23 +5,39 @@
 #include <algorithm>
 #include <string>
 
-#include "core/contracts/kv.h"
+#include "core/base/hash.h"
 
 namespace netsplit::parts {
+namespace {
+
+facts::LogEntry op_fact(Index position, Term term, std::string_view era, const kv::Op* op, std::string_view otherwise) {
+  facts::LogEntry fact{position, term, std::string(otherwise), {}, {}, term - std::min<Term>(term, 1)};
+  if (!era.empty()) {
+    fact.group = fmt::format("{} {}", era, term);
+    fact.short_group = std::to_string(term);
+  }
+  if (!op) return fact;
+  fact.text = kv::brief(*op);
+  fact.short_text = op->value;
+  // Values are padded with dots to their configured size.
+  for (std::string* text : {&fact.text, &fact.short_text}) text->erase(text->find_last_not_of('.') + 1);
+  if (fact.short_text.size() > 5) fact.short_text = op->key;
+  return fact;
+}
+
+}  // namespace
 
 facts::LogEntry command_fact(Index position, Term term, std::string_view era, const Value& command) {
-  facts::LogEntry fact{position, term, {}, {}, fmt::format("{} {}", era, term), term - std::min<Term>(term, 1)};
-  fact.short_group = std::to_string(term);
-  if (const auto* request = command.as<kv::Request>()) {
-    fact.text = kv::brief(request->op);
-    fact.short_text = request->op.value;
-    // Values are padded with dots to their configured size.
-    for (std::string* text : {&fact.text, &fact.short_text}) text->erase(text->find_last_not_of('.') + 1);
-    if (fact.short_text.size() > 5) fact.short_text = request->op.key;
-  } else if (command) {
-    fact.text = command.name();
-  }
-  return fact;
+  const auto* request = command.as<kv::Request>();
+  return op_fact(position, term, era, request ? &request->op : nullptr, command ? command.name() : std::string_view());
+}
+
+void add_decided(facts::LogCopy& copy, Index position, Term term, std::string_view era, const kv::Op* op,
+                 std::string_view otherwise) {
+  facts::LogEntry& entry = copy.entries.emplace_back(op_fact(position, term, era, op, otherwise));
+  // Replicas may learn one decision in different terms, and only a broken protocol decides two commands at one position.
+  entry.version = fnv1a(entry.text);
+  copy.end = position + 1;
 }
 
 facts::LogCopy copy_fact(const Log& log, Index durable, EntryFact entry_fact) {

@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/generators/catch_generators.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
@@ -135,6 +136,19 @@ TEST_CASE("a short log is shown whole, with the term in each cell") {
   CHECK(terms_of("d") == "111445566677");
   CHECK(terms_of("f") == "11122233333");
   CHECK(easel.unreadable().empty());
+}
+
+TEST_CASE("protocols that show only what is decided show their clients' commands", "[full]") {
+  const char* name = GENERATE("agreement/flexible_quorums", "agreement/pbft_third_phase", "agreement/lying_leader",
+                              "agreement/epaxos_two_orders");
+  INFO(name);
+  Easel easel;
+  easel.open(Easel::load(name), DiagramKind::log);
+  easel.timeline().seek(easel.to, 3000);
+  easel.draw(easel.timeline().world().now(), {1240, 560});
+  const auto entries = easel.marks("Entry ");
+  CHECK(std::any_of(entries.begin(), entries.end(),
+                    [](const auto& entry) { return entry.words.find_first_of("=?") != entry.words.npos; }));
 }
 
 }  // namespace netsplit::log_test
