@@ -8,13 +8,13 @@
 #include <utility>
 #include <vector>
 
+#include "core/contracts/facts/table.h"
 #include "core/lesson/run_values.h"
-#include "core/protocols/exhibit.h"
 #include "core/scenario/teaching/lesson_picture.h"
 
 namespace netsplit::lesson {
 
-using ShownText = Exhibit::Text;
+using ShownText = facts::Table::Text;
 
 /// A card at one moment.
 struct ShownCard {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/protocols/exhibit.h"
+#include "core/protocols/tables.h"
 #include "core/scenario/measures/amount_text.h"
 #include "core/scenario/settings.h"
 
@@ -15,8 +15,8 @@ constexpr std::string_view kExhibit = "exhibit: ";
 
 /// The second cell of the row that begins with this key, in a family's own tables.
 std::optional<Reading> exhibited(const World& world, std::string_view key) {
-  for (const Exhibit& exhibit : exhibits_of({world, {}}))
-    for (const Exhibit::Row& row : exhibit.rows)
+  for (const facts::Table& table : tables_of(world))
+    for (const facts::Table::Row& row : table.rows)
       if (row.cells.size() > 1 && row.cells[0].text == key) return reading_of(row.cells[1].text);
   return std::nullopt;
 }

@@ -9,7 +9,6 @@
 #include "core/timeline/brief.h"
 #include "web/base/format.h"
 #include "web/base/words.h"
-#include "web/model/nodes/exhibits.h"
 #include "web/model/nodes/gauges.h"
 #include "web/model/nodes/shown_node.h"
 #include "web/model/nodes/traffic.h"
@@ -107,8 +106,6 @@ void put_edges(JsonText& json, const ActionContext& here) {
   const Timeline& timeline = here.timeline;
   const ViewReport* view = here.view;
   json.array("edges");
-  for (const Exhibit& exhibit : exhibits_of(timeline))
-    if (exhibit.room > 0) json.put({}, exhibit_in_words(exhibit));
   for (const std::string& line : here.picture) json.put({}, line);
   if (view)
     for (const std::string& line : view->lines()) json.put({}, line);

@@ -3,6 +3,7 @@
 #include <array>
 
 #include "core/protocols/aurora/log_facts.h"
+#include "core/protocols/aurora/table_facts.h"
 
 namespace netsplit::aurora {
 
@@ -11,6 +12,7 @@ std::span<const FactSource> fact_sources() {
       node_facts<facts::LogCopy, &read_logs>(),
       value_facts<facts::LogTransfer, &read_log_transfers>(),
       value_facts<facts::LogRequest, &read_log_requests>(),
+      table_facts<&read_tables>(),
   };
   return kSources;
 }

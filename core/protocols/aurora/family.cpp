@@ -8,7 +8,6 @@
 
 #include "core/contracts/contender.h"
 #include "core/protocols/aurora/control.h"
-#include "core/protocols/aurora/exhibit.h"
 #include "core/protocols/aurora/health.h"
 #include "core/protocols/aurora/instance.h"
 #include "core/protocols/aurora/mutations.h"
@@ -110,7 +109,6 @@ const Family& family() {
                                   .contenders = [] { return std::span<const Contender>(kContenders); },
                                   .complete_roles = &complete_instances,
                                   .health_probe = &health_probe,
-                                  .exhibits = &add_exhibits,
                                   .transport = Transport::tcp,
                                   .facts = &fact_sources,
                                   .diagram = DiagramKind::log};

@@ -4,7 +4,6 @@
 #include "core/protocols/cdn/claims.h"
 #include "core/protocols/cdn/drawing.h"
 #include "core/protocols/cdn/edge.h"
-#include "core/protocols/cdn/exhibit.h"
 #include "core/protocols/cdn/facts.h"
 #include "core/protocols/cdn/health.h"
 #include "core/protocols/cdn/mutations.h"
@@ -90,7 +89,6 @@ const Family& family() {
                                   .drawing = &kDrawing,
                                   .synonyms = kSynonyms,
                                   .health_probe = &health_probe,
-                                  .exhibits = &add_exhibits,
                                   .transport = Transport::tcp,
                                   .facts = &fact_sources,
                                   .diagram = DiagramKind::copy};

@@ -3,6 +3,7 @@
 #include <array>
 
 #include "core/protocols/cells/boxes_facts.h"
+#include "core/protocols/cells/table_facts.h"
 
 namespace netsplit::cells {
 
@@ -11,6 +12,7 @@ std::span<const FactSource> fact_sources() {
       node_facts<facts::Hosting, &read_hosting>(),
       node_facts<facts::HostingDigest, &read_hosting_digest>(),
       node_facts<facts::DesiredState, &read_desired_state>(),
+      table_facts<&read_tables>(),
   };
   return kSources;
 }

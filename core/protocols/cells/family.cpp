@@ -2,7 +2,6 @@
 #include <array>
 
 #include "core/contracts/pending_request.h"
-#include "core/protocols/cells/exhibit.h"
 #include "core/protocols/cells/facts.h"
 #include "core/protocols/cells/health.h"
 #include "core/protocols/cells/mutations.h"
@@ -70,7 +69,6 @@ const Family& family() {
       .roles = kRoles,
       .terms = kTerms,
       .health_probe = &health_probe,
-      .exhibits = &add_exhibits,
       .transport = Transport::tcp,
       .facts = &fact_sources,
       .diagram = DiagramKind::boxes};

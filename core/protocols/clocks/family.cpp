@@ -2,10 +2,10 @@
 #include <array>
 
 #include "core/contracts/convergence.h"
-#include "core/protocols/clocks/exhibit.h"
 #include "core/protocols/clocks/mutations.h"
 #include "core/protocols/clocks/pending_requests.h"
 #include "core/protocols/clocks/problems.h"
+#include "core/protocols/clocks/table_facts.h"
 #include "core/protocols/clocks/time_client.h"
 #include "core/protocols/clocks/time_peer.h"
 #include "core/protocols/clocks/time_server.h"
@@ -78,6 +78,8 @@ constexpr std::array kTerms{
         told_as("A write is confirmed only when its timestamp is certainly in the past, by every clock (Spanner).")},
 };
 
+constexpr std::array kFacts{table_facts<&read_tables>()};
+
 }  // namespace
 
 const Family& family() {
@@ -87,7 +89,7 @@ const Family& family() {
                                       "hybrid clocks, or as in Spanner",
                                   .roles = kRoles,
                                   .terms = kTerms,
-                                  .exhibits = &add_exhibits};
+                                  .facts = [] { return std::span<const FactSource>(kFacts); }};
   return kFamily;
 }
 

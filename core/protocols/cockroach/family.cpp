@@ -5,10 +5,10 @@
 #include "core/contracts/database.h"
 #include "core/protocols/cockroach/context.h"
 #include "core/protocols/cockroach/drawing.h"
-#include "core/protocols/cockroach/exhibit.h"
 #include "core/protocols/cockroach/health.h"
 #include "core/protocols/cockroach/mutations.h"
 #include "core/protocols/cockroach/range_claims.h"
+#include "core/protocols/cockroach/table_facts.h"
 #include "core/protocols/cockroach/txn_claims.h"
 #include "core/protocols/family.h"
 
@@ -98,6 +98,8 @@ constexpr std::array kSynonyms{
     RoleSynonyms{"cockroach.node", "cockroachdb"},
 };
 
+constexpr std::array kFacts{table_facts<&read_tables>()};
+
 }  // namespace
 
 const Family& family() {
@@ -111,8 +113,9 @@ const Family& family() {
       .contenders = [] { return std::span<const Contender>(kContenders); },
       .synonyms = kSynonyms,
       .health_probe = &health_probe,
-      .exhibits = &add_exhibits,
-      .transport = Transport::tcp};
+      .transport = Transport::tcp,
+      .facts = [] { return std::span<const FactSource>(kFacts); },
+      .diagram = DiagramKind::chart};
   return kFamily;
 }
 

@@ -7,10 +7,10 @@
 #include "core/protocols/database/claims.h"
 #include "core/protocols/database/client.h"
 #include "core/protocols/database/drawing.h"
-#include "core/protocols/database/exhibit.h"
 #include "core/protocols/database/health.h"
 #include "core/protocols/database/metrics.h"
 #include "core/protocols/database/pool/pool.h"
+#include "core/protocols/database/table_facts.h"
 #include "core/protocols/family.h"
 #include "core/protocols/parts/process_hooks.h"
 
@@ -70,6 +70,8 @@ std::optional<NodeProblem> share_initial_rows(std::span<Role> roles, std::span<c
 
 constexpr std::array kExporters{&kPoolMetrics};
 
+constexpr std::array kFacts{table_facts<&read_tables>()};
+
 }  // namespace
 
 const Family& family() {
@@ -85,8 +87,9 @@ const Family& family() {
                                   .health_probe = &health_probe,
                                   .drivers = kDrivers,
                                   .exporters = kExporters,
-                                  .exhibits = &add_exhibits,
-                                  .transport = Transport::tcp};
+                                  .transport = Transport::tcp,
+                                  .facts = [] { return std::span<const FactSource>(kFacts); },
+                                  .diagram = DiagramKind::chart};
   return kFamily;
 }
 

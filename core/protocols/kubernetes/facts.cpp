@@ -3,6 +3,7 @@
 #include <array>
 
 #include "core/protocols/kubernetes/boxes_facts.h"
+#include "core/protocols/kubernetes/etcd/table_facts.h"
 
 namespace netsplit::kubernetes {
 
@@ -13,6 +14,7 @@ std::span<const FactSource> fact_sources() {
       node_facts<facts::DesiredState, &read_desired_state>(),
       node_facts<facts::EndpointList, &read_endpoint_list>(),
       value_facts<facts::Exchange, &read_exchange>(),
+      table_facts<&read_tables>(),
   };
   return kSources;
 }

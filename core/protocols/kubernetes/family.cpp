@@ -6,7 +6,6 @@
 #include "core/protocols/kubernetes/api_server/api_server.h"
 #include "core/protocols/kubernetes/cluster_autoscaler/cluster_autoscaler.h"
 #include "core/protocols/kubernetes/controllers/controller_manager.h"
-#include "core/protocols/kubernetes/etcd/exhibit.h"
 #include "core/protocols/kubernetes/facts.h"
 #include "core/protocols/kubernetes/health/probe.h"
 #include "core/protocols/kubernetes/kubectl/console.h"
@@ -224,7 +223,6 @@ const Family& family() {
                                   .console = &kConsole,
                                   .health_probe = &make_health_probe,
                                   .exporters = kExporters,
-                                  .exhibits = &add_exhibits,
                                   .transport = Transport::tcp,
                                   .facts = &fact_sources,
                                   .diagram = DiagramKind::boxes};

@@ -4,11 +4,11 @@
 #include "core/contracts/contender.h"
 #include "core/protocols/family.h"
 #include "core/protocols/spanner/claims.h"
-#include "core/protocols/spanner/exhibit.h"
 #include "core/protocols/spanner/health.h"
 #include "core/protocols/spanner/mutations.h"
 #include "core/protocols/spanner/problems.h"
 #include "core/protocols/spanner/server.h"
+#include "core/protocols/spanner/table_facts.h"
 
 namespace netsplit::spanner {
 namespace {
@@ -72,6 +72,8 @@ constexpr std::array kTerms{
 constexpr Wire kComparedWires[] = {{"members"}, {"zones", {}, kWiredZones}};
 constexpr Contender kContenders[] = {{"spanner.server", "Spanner", "spanner", kComparedWires}};
 
+constexpr std::array kFacts{table_facts<&read_tables>()};
+
 }  // namespace
 
 const Family& family() {
@@ -86,8 +88,9 @@ const Family& family() {
       .terms = kTerms,
       .contenders = [] { return std::span<const Contender>(kContenders); },
       .health_probe = &health_probe,
-      .exhibits = &add_exhibits,
-      .transport = Transport::tcp};
+      .transport = Transport::tcp,
+      .facts = [] { return std::span<const FactSource>(kFacts); },
+      .diagram = DiagramKind::chart};
   return kFamily;
 }
 

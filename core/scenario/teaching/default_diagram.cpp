@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "core/contracts/facts/gate.h"
-#include "core/protocols/facts.h"
 #include "core/protocols/family.h"
+#include "core/protocols/tables.h"
 
 namespace netsplit {
 namespace {
@@ -28,6 +28,18 @@ bool has_gate(const World& world, NodeId node) {
                      [](const auto& route) { return route.breaker || !route.group.empty(); }) ||
          !facts_of<facts::GateBucket>(world, node).empty() || !facts_of<facts::GateProxy>(world, node).empty() ||
          !facts_of<facts::GateSampler>(world, node).empty();
+}
+
+/// One for each table that the roles may have. That of a table that does not exist takes no room.
+void add_tables(std::vector<DiagramSpec>& diagrams) {
+  for (std::size_t i = 0; i < kMostTables; ++i)
+    diagrams.push_back({.kind = DiagramKind::chart, .beside = i > 0, .table = TableChoice{i}});
+}
+
+std::shared_ptr<const LessonPicture> picture_with(PictureDiagrams diagrams) {
+  auto picture = std::make_shared<LessonPicture>();
+  picture->diagrams = std::make_shared<const PictureDiagrams>(std::move(diagrams));
+  return picture;
 }
 
 }  // namespace
@@ -60,21 +72,27 @@ std::vector<DiagramSpec> with_companions(const PictureDiagrams& diagrams, const 
   if (!diagrams.has_companions) return all;
   for (std::size_t i = 0; all.back().kind == DiagramKind::queue && i < start.nodes(); ++i)
     if (has_gate(start, node_id(i))) all.push_back({DiagramKind::gate});
+  // Other diagrams already show what their families' tables would.
+  if (all.front().kind == DiagramKind::boxes || all.front().kind == DiagramKind::chart) add_tables(all);
+  if (all.front().kind == DiagramKind::chart) std::rotate(all.begin(), all.begin() + 1, all.end());
   return all;
 }
 
-const std::shared_ptr<const LessonPicture>& picture_of(DiagramKind kind) {
+const std::shared_ptr<const LessonPicture>& picture_of(DiagramKind kind, bool has_companions) {
   static const auto kPictures = [] {
-    std::array<std::shared_ptr<const LessonPicture>, std::size(kDiagramKinds)> all;
-    for (std::size_t i = 0; i < all.size(); ++i) {
-      auto picture = std::make_shared<LessonPicture>();
-      picture->diagrams =
-          std::make_shared<const PictureDiagrams>(PictureDiagrams{{DiagramSpec{static_cast<DiagramKind>(i)}}, true});
-      all[i] = std::move(picture);
-    }
+    std::array<std::array<std::shared_ptr<const LessonPicture>, 2>, std::size(kDiagramKinds)> all;
+    for (std::size_t i = 0; i < all.size(); ++i)
+      for (const bool more : {false, true})
+        all[i][more ? 1 : 0] = picture_with({{DiagramSpec{static_cast<DiagramKind>(i)}}, more, more});
     return all;
   }();
-  return kPictures[static_cast<std::size_t>(kind)];
+  return kPictures[static_cast<std::size_t>(kind)][has_companions ? 1 : 0];
+}
+
+std::shared_ptr<const LessonPicture> side_picture_of(bool has_tables) {
+  PictureDiagrams diagrams{.is_paged = true};
+  if (has_tables) add_tables(diagrams.all);
+  return diagrams.all.empty() ? nullptr : picture_with(std::move(diagrams));
 }
 
 }  // namespace netsplit

@@ -16,9 +16,11 @@ class World;
 /// clients; in a larger system that one would hide all the rest. A mixed system is drawn by the queues of its services, or else by what
 /// happens when. Nothing for a crowd that serves no client, of which the network tells most.
 std::optional<DiagramKind> default_diagram(std::span<const HostSpec> hosts);
-/// A picture that is this diagram of all nodes, with its companions. Each kind has one, so equal kinds give equal pointers.
-const std::shared_ptr<const LessonPicture>& picture_of(DiagramKind kind);
+/// A picture that is this diagram of all nodes, with its companions or alone. Equal arguments give equal pointers.
+const std::shared_ptr<const LessonPicture>& picture_of(DiagramKind kind, bool has_companions = true);
 /// What is drawn for these diagrams in a run that begins like this: they, and their companions.
 std::vector<DiagramSpec> with_companions(const PictureDiagrams& diagrams, const World& start);
+/// The diagrams that stand beside the nodes. Null if there are none.
+std::shared_ptr<const LessonPicture> side_picture_of(bool has_tables);
 
 }  // namespace netsplit

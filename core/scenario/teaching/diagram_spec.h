@@ -15,6 +15,11 @@ namespace netsplit {
 
 struct TimelineSpec;
 
+/// One of the tables that the roles have (core/protocols/tables.h).
+struct TableChoice {
+  std::size_t index = 0;
+};
+
 /// One diagram of a picture. It only chooses what is drawn: every mark comes from the run.
 struct DiagramSpec {
   DiagramKind kind = DiagramKind::log;
@@ -27,6 +32,7 @@ struct DiagramSpec {
   std::optional<Time> from = {};  ///< Of its time axis.
   std::optional<Time> to = {};
   std::shared_ptr<const TimelineSpec> timeline = {};  ///< Null if it has neither marks nor hues.
+  std::optional<TableChoice> table = {};              ///< With one, it draws that table in place of its kind.
 };
 
 /// In the order of DiagramKind.
@@ -44,8 +50,9 @@ inline constexpr std::string_view kGateKinds[] = {"sampler", "breaker", "bucket"
 /// The field `diagrams` of a picture.
 struct PictureDiagrams {
   static constexpr std::size_t kMost = 3;
-  std::vector<DiagramSpec> all;
+  std::vector<DiagramSpec> all = {};
   bool has_companions = false;  ///< Nobody has chosen them, so the run may add others (default_diagram.h).
+  bool is_paged = false;        ///< Where the room is too small for all, they are shown page by page.
 };
 
 }  // namespace netsplit

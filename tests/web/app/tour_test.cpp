@@ -508,7 +508,8 @@ TEST_CASE("Cards and the bars of the history cut no words", "[tour]") {
   Student student(size);
   for (const int step : {2, 3, 4}) {
     student.open("databases/two_doctors", step);
-    for (const auto& [id, box] : student.widgets("exhibit.cut.")) FAIL_CHECK("step " << step << ": " << id);
+    for (const auto& [id, box] : student.widgets("diagram.text."))
+      if (id.ends_with("…") && id != "diagram.text.…") FAIL_CHECK("step " << step << ": " << id);
     // On a phone, these words are longer than a whole lane.
     if (size.x > kPhone.x) CHECK(student.widgets("history.cut.").empty());
   }

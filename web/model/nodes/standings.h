@@ -17,8 +17,6 @@ class Standings {
   const Standing& of(NodeId node) const { return standings_[index_of(node)]; }
   /// Differs whenever the node may have changed.
   std::uint64_t edition_of(NodeId node) const { return editions_[index_of(node)]; }
-  /// Holds until the node is described again.
-  void overrule(NodeId node, const Standing& standing) { standings_[index_of(node)] = standing; }
   bool up_to_date() const { return stale_ == 0; }
   void clear() { *this = Standings(); }
 

@@ -141,6 +141,10 @@ ImFont* Canvas::font_of(const Type& type) const {
 
 float Canvas::width_of(std::string_view text, const Type& type) const { return text_width(font_of(type), text); }
 
+std::vector<std::string_view> Canvas::lines_of(std::string_view text, float width, const Type& type) const {
+  return wrapped_lines(font_of(type), width, text);
+}
+
 Box Canvas::box_of(Point at, std::string_view text, const Type& type) const {
   const float width = width_of(text, type);
   const float left = at.x - (type.align == Type::Align::right    ? width

@@ -60,6 +60,7 @@ struct Meaning {
   std::vector<Mark> texts;    ///< Those that stand still.
   std::vector<std::string> sentences;
   std::vector<NamedHue> hues;
+  std::optional<Box> next_page;  ///< What turns to the diagrams that have found no room.
 };
 
 /// What a primitive draws on. The y of a text's position is its middle.
@@ -97,6 +98,7 @@ class Canvas {
   void unclip();
 
   float width_of(std::string_view text, const Type& type) const;
+  std::vector<std::string_view> lines_of(std::string_view text, float width, const Type& type) const;
   /// Where the text would stand.
   Box box_of(Point at, std::string_view text, const Type& type) const;
   /// Inside the room, and clear of all texts and reserved boxes so far.

@@ -1,4 +1,5 @@
 #pragma once
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -57,6 +58,8 @@ class Primitive {
   /// Called for each step of the run, in order.
   virtual void observe(const Step& step) = 0;
   virtual void paint(const Moment& moment, Canvas& canvas) const = 0;
+  /// The width that it would like, and its height at the canvas's width. Nothing if it fills any room, and 0 if it is empty.
+  virtual std::optional<Point> size(const Moment& /*moment*/, const Canvas& /*canvas*/) const { return std::nullopt; }
 };
 
 }  // namespace netsplit::diagram

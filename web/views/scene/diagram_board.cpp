@@ -16,6 +16,8 @@ using diagram::Meaning;
 
 constexpr float kLongestTapOnDiagram = 10;
 
+Point margin_of_board(Point room) { return {room.x < 460 ? 6.0f : 14.0f, 4}; }
+
 /// The smallest that holds the point, so that a mark inside another can be reached.
 template <class Item>
 const Item* item_under(const std::vector<Item>& items, Point at, float slack) {
@@ -57,6 +59,10 @@ void paint_callout_line(const StageContext& context, const LivePicture& live, co
 
 void DiagramBoard::hide() {
   set_.reset();
+  leave_out();
+}
+
+void DiagramBoard::leave_out() {
   meaning_ = {};
   shown_ = false;
 }
@@ -71,6 +77,7 @@ bool DiagramBoard::follow(const StageContext& context) {
   if (std::exchange(run_, context.index.edition().run) != run_ || !set_ || set_->picture() != context.picture) {
     set_.emplace(context.picture, context.scenario, context.timeline);
     slowest_speed_ = context.speed;
+    page_ = 0;
   }
   // A longer beat would throw back what is moving, so it only ever gets shorter.
   slowest_speed_ = std::min(slowest_speed_, context.speed);
@@ -81,23 +88,43 @@ bool DiagramBoard::follow(const StageContext& context) {
   return true;
 }
 
-void DiagramBoard::paint(const StageContext& context, const LivePicture& live, Box room) {
+diagram::Moment DiagramBoard::moment_of(const StageContext& context, const LivePicture& live) const {
   constexpr double kSecondsOfMovement = 0.4;
-  constexpr float kCalloutLine = 22;
-  const Timeline& timeline = context.timeline;
-  const Time now = timeline.world().now();
+  const Time now = context.timeline.world().now();
   const Time to = context.to.value_or(context.scenario.until);
   const bool at_rest = context.paused || context.reduced_motion || (context.in_figure && now >= to);
   const auto beat = std::chrono::duration_cast<Duration>(
       std::chrono::duration<double>(at_rest ? 0 : kSecondsOfMovement * slowest_speed_));
-  const float side = room.size().x < 460 ? 6 : 14;
-  room = {room.min + Point{side, 4}, room.max - Point{side, 4}};
+  return {context.scenario, context.timeline,  live, now,
+          context.from,     std::max(to, now), beat, context.hides_violations};
+}
+
+float DiagramBoard::least_height(const StageContext& context, const LivePicture& live, Point room) const {
+  const Point margins = margin_of_board(room) * 2;
+  const auto rows =
+      set_->rows_in(moment_of(context, live), *ImGui::GetWindowDrawList(), context.ui.theme, room - margins);
+  return rows.empty() ? 0 : std::ceil(least_height_of(rows) + margins.y) + 1;
+}
+
+void DiagramBoard::take_page_turn(const StageContext& context) {
+  if (!meaning_.next_page) return;
+  const Point size{meaning_.next_page->size().x, context.ui.pressable(24)};
+  const Box box{meaning_.next_page->max - size, meaning_.next_page->max};
+  ImGui::SetCursorScreenPos(px(box.min));
+  if (ImGui::InvisibleButton("next page", px(size))) ++page_;
+  focus_ring(context.ui, px(box.min), px(box.max), Theme::kCorner);
+  context.ui.log.add("diagram.next_page", px(box.min), px(box.max));
+}
+
+void DiagramBoard::paint(const StageContext& context, const LivePicture& live, Box room) {
+  constexpr float kCalloutLine = 22;
+  const Timeline& timeline = context.timeline;
+  const Point margin = margin_of_board(room.size());
+  room = {room.min + margin, room.max - margin};
   const Box callouts{{room.min.x, room.max.y - kCalloutLine}, room.max};
   if (!context.picture->callouts.empty()) room.max.y = callouts.min.y;
-  meaning_ = set_->paint(
-      {context.scenario, timeline, live, now, context.from, std::max(to, now), beat, context.hides_violations},
-      *ImGui::GetWindowDrawList(), context.ui.theme, room);
-  paint_callout_line(context, live, callouts, meaning_);
+  meaning_ = set_->paint(moment_of(context, live), *ImGui::GetWindowDrawList(), context.ui.theme, room, true, page_);
+  if (!context.picture->callouts.empty()) paint_callout_line(context, live, callouts, meaning_);
   for (const Meaning::Node& node : meaning_.nodes)
     if (context.pointed == node.node || (!context.read_only && context.selection.is_node(node.node)))
       outline_mark(context, node.box, context.ui.theme.colours.accent);
@@ -174,7 +201,7 @@ void DiagramBoard::take_keys(const StageContext& context, const Box& room, Diagr
 
 void DiagramBoard::log(const StageContext& context, const Box& room) const {
   WidgetLog& log = context.ui.log;
-  log.add("diagram", px(room.min), px(room.max));
+  log.add(id_, px(room.min), px(room.max));
   for (const Meaning::Node& node : meaning_.nodes)
     log.add("diagram.node." + context.timeline.world().host(node.node).name, px(node.box.min), px(node.box.max));
   for (const Meaning::Axis& axis : meaning_.axes) log.add("diagram.axis", px(axis.box.min), px(axis.box.max));
@@ -190,8 +217,11 @@ DiagramInput DiagramBoard::draw(const StageContext& context, const LivePicture& 
   DiagramInput input;
   paint(context, live, room);
   log(context, room);
+  ImGui::PushID(id_);
   take_pointer(context, room, input);
   take_keys(context, room, input);
+  take_page_turn(context);
+  ImGui::PopID();
   return input;
 }
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cassert>
-#include <cmath>
 #include <utility>
 
 #include "core/scenario/teaching/default_diagram.h"
@@ -15,6 +14,7 @@
 #include "web/views/diagram/log/log_diagram.h"
 #include "web/views/diagram/queue/queue_diagram.h"
 #include "web/views/diagram/spans/spans_diagram.h"
+#include "web/views/diagram/table/table_diagram.h"
 #include "web/views/diagram/timeline/timeline_diagram.h"
 #include "web/views/diagram/votes/votes_diagram.h"
 
@@ -22,6 +22,7 @@ namespace netsplit {
 namespace {
 
 std::unique_ptr<diagram::Primitive> make_primitive(const diagram::Subject& subject) {
+  if (subject.spec.table) return diagram::make_table(subject);
   if (subject.spec.kind == DiagramKind::timeline && subject.spec.chart.spans) return diagram::make_spans(subject);
   switch (subject.spec.kind) {
     case DiagramKind::log: return diagram::make_log(subject);
@@ -39,44 +40,7 @@ std::unique_ptr<diagram::Primitive> make_primitive(const diagram::Subject& subje
 
 /// It is nothing without the run's past.
 bool has_time_axis(const DiagramSpec& spec) {
-  return spec.kind == DiagramKind::timeline || spec.kind == DiagramKind::chart;
-}
-
-/// Where each part ends, from 0 to 1. Those with a size of 0 share what the others leave, and get at least a tenth.
-std::vector<float> ends_of_parts(std::vector<float> sizes) {
-  float given = 0;
-  for (const float size : sizes) given += size;
-  const auto open = static_cast<float>(std::count(sizes.begin(), sizes.end(), 0.0f));
-  float sum = 0;
-  for (float& size : sizes) size = sum += size > 0 ? size : std::max(10.0f, (100 - given) / open);
-  for (float& end : sizes) end /= sum;
-  return sizes;
-}
-
-/// Rows from the top. A row's height comes from the size of its first diagram, unless it has several: then their sizes are widths.
-std::vector<Box> rooms_of(const std::vector<DiagramSpec>& specs, const Box& room) {
-  constexpr float kGap = 8;
-  constexpr float kLeastForBeside = 520;
-  std::vector<std::vector<float>> rows;
-  for (const DiagramSpec& spec : specs) {
-    if (rows.empty() || !spec.beside || room.size().x < kLeastForBeside) rows.emplace_back();
-    rows.back().push_back(static_cast<float>(spec.size));
-  }
-  std::vector<float> heights;
-  for (const std::vector<float>& row : rows) heights.push_back(row.size() == 1 ? row.front() : 0);
-  heights = ends_of_parts(std::move(heights));
-  std::vector<Box> rooms;
-  float top = room.min.y;
-  for (std::size_t i = 0; i < rows.size(); ++i) {
-    const float bottom = std::round(room.min.y + (room.size().y + kGap) * heights[i]);
-    float left = room.min.x;
-    for (const float end : ends_of_parts(rows[i])) {
-      const float right = std::round(room.min.x + (room.size().x + 2 * kGap) * end);
-      rooms.push_back({{std::exchange(left, right), top}, {right - 2 * kGap, bottom - kGap}});
-    }
-    top = bottom;
-  }
-  return rooms;
+  return !spec.table && (spec.kind == DiagramKind::timeline || spec.kind == DiagramKind::chart);
 }
 
 }  // namespace
@@ -91,8 +55,11 @@ DiagramSet::DiagramSet(std::shared_ptr<const LessonPicture> picture, const Scena
 void DiagramSet::begin(const Scenario& scenario, const Timeline& shown) {
   replayed_.clear();
   present_.clear();
-  replay_.emplace(scenario, shown, picture_);
-  specs_ = with_companions(*picture_->diagrams, replay_->timeline().world());
+  specs_ = picture_->diagrams->all;
+  if (std::any_of(specs_.begin(), specs_.end(), [](const DiagramSpec& spec) { return !spec.table; })) {
+    replay_.emplace(scenario, shown, picture_);
+    specs_ = with_companions(*picture_->diagrams, replay_->timeline().world());
+  }
   for (const DiagramSpec& spec : specs_) replayed_.push_back(make_primitive({spec, *picture_}));
 }
 
@@ -108,6 +75,8 @@ void DiagramSet::look_at_present(const Scenario& scenario, const Timeline& shown
 }
 
 void DiagramSet::follow(const Scenario& scenario, const Timeline& shown, double seconds) {
+  up_to_date_ = !replay_;
+  if (!replay_) return;
   if (!replay_->accepts(shown)) begin(scenario, shown);
   const bool goes_on =
       replay_->lag(shown) <= lags_.followed || std::any_of(specs_.begin(), specs_.end(), has_time_axis);
@@ -123,7 +92,7 @@ void DiagramSet::follow(const Scenario& scenario, const Timeline& shown, double 
 
 void DiagramSet::paint_one(std::size_t i, const diagram::Moment& moment, diagram::Canvas& canvas) const {
   const bool is_present = lacks_past() && present_[i];
-  const Timeline& timeline = has_caught_up_ || is_present ? moment.timeline : replay_->timeline();
+  const Timeline& timeline = has_caught_up_ || is_present || specs_[i].table ? moment.timeline : replay_->timeline();
   const Time from = specs_[i].from.value_or(moment.from);
   const Time to = std::max(specs_[i].to.value_or(moment.to), from + ms(1));
   const Duration beat = is_present ? Duration{} : moment.beat;
@@ -134,11 +103,31 @@ void DiagramSet::paint_one(std::size_t i, const diagram::Moment& moment, diagram
   if (is_present && i == 0) canvas.say(tr("The diagram shows this moment alone, without what led to it."));
 }
 
-diagram::Meaning DiagramSet::paint(const diagram::Moment& moment, ImDrawList& list, const Theme& theme, const Box& room,
-                                   bool has_words) const {
-  constexpr Point kLeastRoom{120, 36};
-  const std::vector<Box> rooms = rooms_of(specs_, room);
+std::vector<DiagramRow> DiagramSet::rows_in(const diagram::Moment& moment, ImDrawList& list, const Theme& theme,
+                                            Point room) const {
+  diagram::Meaning unused;
+  return rows_of(specs_, room.x, [&](std::size_t i, float width) {
+    return replayed_[i]->size(moment, diagram::Canvas(list, theme, {{}, {width, room.y}}, unused));
+  });
+}
+
+diagram::Meaning DiagramSet::paint(const diagram::Moment& moment, ImDrawList& list, const Theme& theme, Box room,
+                                   bool has_words, std::size_t page) const {
+  constexpr Point kLeastRoom{120, 28};
+  constexpr Point kPager{72, 18};
+  const std::vector<DiagramRow> all = rows_in(moment, list, theme, room.size());
+  std::span<const DiagramRow> rows = all;
   diagram::Meaning meaning;
+  if (picture_->diagrams->is_paged && pages_of(rows, room.size().y).size() > 1) {
+    const auto pages = pages_of(rows, room.size().y - kPager.y);
+    rows = pages[page % pages.size()];
+    meaning.next_page = Box{room.max - kPager, room.max};
+    diagram::Canvas(list, theme, room, meaning, has_words)
+        .text_in(*meaning.next_page, trf("{} of {} →", page % pages.size() + 1, pages.size()),
+                 {theme.colours.accent, 12, false, diagram::Type::Align::right});
+    room.max.y -= kPager.y;
+  }
+  const std::vector<Box> rooms = rooms_of(specs_, rows, room);
   for (std::size_t i = 0; i < specs_.size(); ++i) {
     if (rooms[i].size().x < kLeastRoom.x || rooms[i].size().y < kLeastRoom.y) continue;
     diagram::Canvas canvas(list, theme, rooms[i], meaning, has_words);

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "web/views/diagram/primitive.h"
+#include "web/views/scene/diagram_rooms.h"
 
 namespace netsplit {
 
@@ -30,8 +31,11 @@ class DiagramSet {
   bool lacks_past() const { return !present_.empty(); }
 
   /// Divides the room among the diagrams and draws them. Those that wait for the replay show its moment.
-  diagram::Meaning paint(const diagram::Moment& moment, ImDrawList& list, const Theme& theme, const Box& room,
-                         bool has_words = true) const;
+  diagram::Meaning paint(const diagram::Moment& moment, ImDrawList& list, const Theme& theme, Box room,
+                         bool has_words = true, std::size_t page = 0) const;
+  /// How the diagrams would stand in a room of this size.
+  std::vector<DiagramRow> rows_in(const diagram::Moment& moment, ImDrawList& list, const Theme& theme,
+                                  Point room) const;
 
  private:
   using Primitives = std::vector<std::unique_ptr<diagram::Primitive>>;
@@ -43,7 +47,7 @@ class DiagramSet {
   std::shared_ptr<const LessonPicture> picture_;
   ReplayLags lags_;
   std::vector<DiagramSpec> specs_;
-  std::optional<diagram::Replay> replay_;
+  std::optional<diagram::Replay> replay_;  ///< Tables alone need none.
   Primitives replayed_;
   Primitives present_;  ///< Empty while the replay is near. Null for a diagram that has a time axis.
   std::pair<Time, std::uint64_t> present_at_;

@@ -207,21 +207,15 @@ Stage::~Stage() = default;
 void Stage::draw(const StageContext& context, ImVec2 min, ImVec2 max, std::vector<Command>& commands) {
   if (max.x - min.x < 8 || max.y - min.y < 8) return;
   Scene& s = *scene_;
-  if (fingerprint_of(context) != s.fingerprint) s.showcase = Showcase();
   s.lesson.follow(context.picture, context.scenario, context.timeline, context.index.edition());
   s.pane = s.cards.draw(context, s.lesson.shown().cards, pane_of(min, max));
   s.diagram_input = {};
   s.words = s.lesson.lines();
+  s.draw_side(context);
   if (s.board.follow(context)) return s.draw_diagrams(context, commands);
-  if (context.picture && !context.picture->exhibits)
-    s.showcase = Showcase();
-  else
-    s.pane = s.showcase.follow(context, s.pane);
   s.draw_strip(context);
-  s.showcase.draw(context);
   max = px(s.pane.max);
   s.refresh(context);
-  s.showcase.correct(s.standings);
   if (max.y - min.y < 8) return;  // A card has taken all the room.
   if (context.read_only) s.camera.fit();
   ImGui::PushClipRect(min, max, true);
@@ -245,7 +239,7 @@ void Stage::draw(const StageContext& context, ImVec2 min, ImVec2 max, std::vecto
     s.menus.open({Pick::Kind::node, *node, kNobody, kNoRecord});
   s.place_buttons(context);
   s.paint(context);
-  s.showcase.add_boxes(s.taken);
+  for (const auto& mark : s.side.meaning().marks) s.taken.push_back(mark.box);
   for (const auto& mark : s.strip.meaning().marks) s.taken.push_back(mark.box);
   s.cards.add_boxes(s.taken);
   s.draw_buttons(context, commands);

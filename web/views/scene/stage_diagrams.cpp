@@ -36,8 +36,10 @@ std::optional<DiagramKind> diagram_under_nodes(const StageContext& context, Poin
 
 }  // namespace
 
-void Stage::Scene::open_tapped(const StageContext& context) {
-  if (context.read_only || diagram_input.tapped == kNobody) return;
+void Stage::Scene::take_from(const DiagramBoard& from, const DiagramInput& input, const StageContext& context) {
+  words.insert(words.begin(), from.meaning().sentences.begin(), from.meaning().sentences.end());
+  if (input.seek || input.tapped != kNobody) diagram_input = input;
+  if (context.read_only || input.tapped == kNobody) return;
   context.selection.node(diagram_input.tapped);
   if (context.asked && !diagram_input.query.empty() && console_of(context.timeline.world().hosts()))
     *context.asked = diagram_input.query;
@@ -48,12 +50,10 @@ void Stage::Scene::open_tapped(const StageContext& context) {
 void Stage::Scene::draw_diagrams(const StageContext& context, std::vector<Command>& commands) {
   strip.hide();
   if (pane.size().x < 8 || pane.size().y < 8) return;
-  diagram_input = board.draw(context, lesson, pane);
-  words.insert(words.begin(), board.meaning().sentences.begin(), board.meaning().sentences.end());
+  take_from(board, board.draw(context, lesson, pane), context);
   taken.clear();
   for (const auto& mark : board.meaning().marks) taken.push_back(mark.box);
   cards.add_boxes(taken);
-  open_tapped(context);
   if (!context.read_only) menus.draw(context, load, commands);
 }
 
@@ -63,7 +63,7 @@ void Stage::Scene::draw_strip(const StageContext& context) {
   const std::optional<DiagramKind> kind = diagram_under_nodes(context, size);
   if (!kind) return strip.hide();
   StageContext own = context;
-  own.picture = picture_of(*kind);
+  own.picture = picture_of(*kind, false);
   own.pointed = kNobody;
   strip.follow(own);
   strip_picture.follow(own.picture, context.scenario, context.timeline, context.index.edition());
@@ -78,9 +78,37 @@ void Stage::Scene::draw_strip(const StageContext& context) {
   pane.max.y = room.min.y;
   ImGui::GetWindowDrawList()->AddRectFilled(px(room.min), {room.max.x, room.min.y + context.ui.theme.hairline()},
                                             context.ui.theme.colours.hairline);
-  diagram_input = strip.draw(own, strip_picture, room);
-  words.insert(words.begin(), strip.meaning().sentences.begin(), strip.meaning().sentences.end());
-  open_tapped(context);
+  take_from(strip, strip.draw(own, strip_picture, room), context);
+}
+
+/// Takes its room from the right of a wide pane, and else from the bottom. In a figure it gives way to the nodes.
+void Stage::Scene::draw_side(const StageContext& context) {
+  constexpr float kLeastForNodes = 150;
+  constexpr float kLeastWidthForBoth = 560;
+  const LessonPicture* picture = context.picture.get();
+  const bool has_tables =
+      picture ? picture->exhibits && !picture->diagrams : context.strip || context.in_lesson || context.embed;
+  if (const std::pair wanted{context.picture, has_tables}; std::exchange(side_made_for, wanted) != wanted)
+    side_picture = side_picture_of(has_tables);
+  StageContext own = context;
+  own.picture = side_picture;
+  own.pointed = kNobody;
+  const Point size = pane.size();
+  const float height = side.follow(own) ? side.least_height(own, lesson, size) : 0;
+  const bool is_tight = size.y - height < kLeastForNodes;
+  const bool is_beside = size.x >= kLeastWidthForBoth && size.x > (is_tight ? 1.4f : 1.9f) * size.y;
+  const float below = std::min({height, std::round(size.y / 2), size.y - kLeastForNodes + 30});
+  if (height == 0 || (!is_beside && (context.in_figure ? is_tight : below < std::min(height, 70.0f))))
+    return side.leave_out();
+  Box room = pane;
+  if (is_beside) {
+    pane.max.x = room.min.x = room.max.x - std::min(420.0f, std::round(size.x * 0.46f));
+    room = diagram::box_around(room.centre(),
+                               {room.size().x, std::min(size.y, side.least_height(own, lesson, room.size()))});
+  } else {
+    pane.max.y = room.min.y = room.max.y - below;
+  }
+  take_from(side, side.draw(own, lesson, room), context);
 }
 
 }  // namespace netsplit

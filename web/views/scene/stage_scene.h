@@ -2,6 +2,7 @@
 #include <cstdint>
 #include <memory>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "web/views/scene/diagram_board.h"
@@ -9,7 +10,6 @@
 #include "web/views/scene/layout/overlay.h"
 #include "web/views/scene/lesson/card_deck.h"
 #include "web/views/scene/menus.h"
-#include "web/views/scene/paint/showcase.h"
 #include "web/views/scene/stage.h"
 #include "web/views/scene/walk.h"
 
@@ -38,12 +38,15 @@ struct Stage::Scene {
   Standings standings;
   PoolMeters meters;
   Captions captions;
-  Showcase showcase;
   LivePicture lesson;
   CardDeck cards;
-  DiagramBoard board;  ///< in place of the nodes
-  DiagramBoard strip;  ///< under the nodes
+  DiagramBoard board{"diagram"};  ///< in place of the nodes
+  DiagramBoard strip{"diagram"};  ///< under the nodes
   LivePicture strip_picture;
+  DiagramBoard side{"stage.side"};                    ///< tables, beside the nodes or under them
+  std::shared_ptr<const LessonPicture> side_picture;  ///< null unless `side` has something to draw
+  std::pair<std::shared_ptr<const LessonPicture>, bool>
+      side_made_for;  ///< the picture, and whether it has the roles' tables
   DiagramInput diagram_input;
   std::vector<std::string> words;
   Traffic traffic;
@@ -72,7 +75,8 @@ struct Stage::Scene {
   // stage_diagrams.cpp
   void draw_diagrams(const StageContext& context, std::vector<Command>& commands);
   void draw_strip(const StageContext& context);
-  void open_tapped(const StageContext& context);
+  void draw_side(const StageContext& context);
+  void take_from(const DiagramBoard& from, const DiagramInput& input, const StageContext& context);
 
   // stage_buttons.cpp
   void place_tools(const StageContext& context, float margin);

@@ -41,7 +41,7 @@ void check_tools_cover_no_node(const Desk& desk) {
   const Rect stage = desk.widget("pane.stage");
   for (const char* id : {"stage/cut", "stage/zoom_in", "stage/zoom_out", "stage/fit"}) {
     // Where data takes a part of the stage, only the scissors stay: fingers can zoom without buttons.
-    if (id != std::string_view("stage/cut") && !desk.widgets("stage.exhibit").empty() && !desk.has_widget(id)) continue;
+    if (id != std::string_view("stage/cut") && desk.has_widget("stage.side") && !desk.has_widget(id)) continue;
     const Rect tool = desk.widget(id);
     INFO(id);
     CHECK((within(stage, tool.min, 1) && within(stage, tool.max, 1)));

@@ -104,17 +104,4 @@ TEST_CASE("A name stays with its node when buttons take its place", "[picture][f
   CHECK(StageFaults(stage).of_names() == "");
 }
 
-TEST_CASE("A card has room for a long reason why a pod is pending", "[picture][full]") {
-  LoneStage stage;
-  stage.open(std::get<Scenario>(load_builtin("tour/kubernetes")));
-  stage.timeline->seek(ms(25'000));
-  stage.timeline->act(command::Crash{stage.timeline->world().find("node2")});
-  stage.timeline->seek(ms(90'000));
-  for (const ImVec2 size : kSizes) {
-    stage.draw(size);
-    CHECK(stage.boxes("stage.exhibit.").size() == 1);
-    for (const auto& cut : stage.boxes("exhibit.cut.")) FAIL_CHECK(size.x << ": " << cut.name);
-  }
-}
-
 }  // namespace netsplit::geometry_test

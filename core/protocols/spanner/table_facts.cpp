@@ -1,13 +1,13 @@
-#include "core/protocols/spanner/exhibit.h"
+#include "core/protocols/spanner/table_facts.h"
 
-#include "core/protocols/parts/clocks/clock_exhibit.h"
+#include "core/protocols/parts/clocks/clock_table.h"
 #include "core/protocols/spanner/server.h"
 
 // TrueTime at each server, and the commit that waits for it.
 namespace netsplit::spanner {
 namespace {
 
-constexpr std::size_t kMostClocksExhibited = 5;
+constexpr std::size_t kMostClocksShown = 5;
 
 /// Raises `commit` to the latest timestamp that the server has given to a commit.
 parts::BoundedClock true_time_of(const World& world, NodeId node, const Server& server, Time& commit) {
@@ -31,18 +31,18 @@ parts::BoundedClock true_time_of(const World& world, NodeId node, const Server& 
 
 }  // namespace
 
-void add_exhibits(const ExhibitSource& source, std::vector<Exhibit>& all) {
-  for (std::size_t i = 0; i < source.world.nodes(); ++i) {
-    const auto* first = source.role<Server>(i);
+void read_tables(const World& world, std::vector<facts::Table>& all) {
+  for (std::size_t i = 0; i < world.nodes(); ++i) {
+    const auto* first = present_role<Server>(world, i);
     if (!first || first->config.members.empty() || first->config.members.front() != node_id(i)) continue;
-    if (first->config.members.size() > kMostClocksExhibited) continue;
-    Exhibit& exhibit = all.emplace_back();
-    exhibit.title = first->config.commit_wait ? "TrueTime" : "No commit wait";
+    if (first->config.members.size() > kMostClocksShown) continue;
+    facts::Table& table = all.emplace_back();
+    table.title = first->config.commit_wait ? "TrueTime" : "No commit wait";
     Time commit{};
     for (const NodeId member : first->config.members)
-      if (const auto* server = source.role<Server>(index_of(member)))
-        parts::add_bounded_clock(source, true_time_of(source.world, member, *server, commit), exhibit);
-    parts::mark_true_time(source, commit, exhibit);
+      if (const auto* server = present_role<Server>(world, index_of(member)))
+        parts::add_bounded_clock(world, true_time_of(world, member, *server, commit), table);
+    parts::mark_true_time(world, commit, table);
   }
 }
 

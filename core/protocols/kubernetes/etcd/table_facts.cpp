@@ -1,4 +1,4 @@
-#include "core/protocols/kubernetes/etcd/exhibit.h"
+#include "core/protocols/kubernetes/etcd/table_facts.h"
 
 #include <fmt/format.h>
 
@@ -11,7 +11,7 @@
 namespace netsplit::kubernetes {
 namespace {
 
-constexpr std::size_t kPendingPodsExhibited = 3;
+constexpr std::size_t kPendingPodsShown = 3;
 
 /// "1 untolerated taint, 2 Insufficient cpu" of "0/3 nodes are available: 1 node(s) had untolerated taint {a: b}, 2 Insufficient cpu."
 std::string short_reason(const std::string& message) {
@@ -28,30 +28,32 @@ std::string short_reason(const std::string& message) {
 
 }  // namespace
 
-void add_exhibits(const ExhibitSource& source, std::vector<Exhibit>& all) {
+void read_tables(const World& world, std::vector<facts::Table>& all) {
   const Etcd* newest = nullptr;
-  for (std::size_t i = 0; i < source.world.nodes(); ++i)
-    if (const auto* etcd = source.role<Etcd>(i); etcd && (!newest || etcd->store.revision > newest->store.revision))
+  for (std::size_t i = 0; i < world.nodes(); ++i)
+    if (const auto* etcd = present_role<Etcd>(world, i);
+        etcd && (!newest || etcd->store.revision > newest->store.revision))
       newest = etcd;
   if (!newest) return;
   const std::int64_t pending = newest->pod_counts.value.unscheduled;
-  Exhibit& exhibit = all.emplace_back();
-  exhibit.title = fmt::format("Pods without a node: {}", pending);
+  facts::Table& table = all.emplace_back();
+  table.title = fmt::format("Pods without a node: {}", pending);
   if (pending == 0) {
-    exhibit.rows.push_back({{{"No pod is waiting"}}});
+    table.rows.push_back({{{"No pod is waiting"}}});
     return;
   }
   bool refused = false;
   for (const auto& [key, pod] : newest->store.all(Kind::pod)) {
     if (!pod->node.empty() || !is_active(*pod)) continue;
     const std::string message = pod_status(*pod).message.substr(0, pod_status(*pod).message.find(" preemption:"));
-    exhibit.rows.push_back(
+    table.rows.push_back(
         {{{key.name}, {"Pending", Tone::waiting}, {message.empty() ? "not tried yet" : short_reason(message)}}});
-    if (!message.empty() && !std::exchange(refused, true)) exhibit.note = {"The scheduler says: " + message};
-    if (exhibit.rows.size() == kPendingPodsExhibited) break;
+    if (!message.empty() && !std::exchange(refused, true))
+      table.note = facts::Table::Text{"The scheduler says: " + message};
+    if (table.rows.size() == kPendingPodsShown) break;
   }
   // Every pod is without a node for a moment, which is no reason to take room from the stage.
-  if (refused) exhibit.room = exhibit.rows.size();
+  if (refused) table.room = table.rows.size();
 }
 
 }  // namespace netsplit::kubernetes

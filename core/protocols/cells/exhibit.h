@@ -1,8 +1,0 @@
-#pragma once
-#include "core/protocols/exhibit.h"
-
-namespace netsplit::cells {
-
-void add_exhibits(const ExhibitSource& source, std::vector<Exhibit>& all);
-
-}  // namespace netsplit::cells

@@ -1,0 +1,8 @@
+#pragma once
+#include "core/protocols/tables.h"
+
+namespace netsplit::kubernetes {
+
+void read_tables(const World& world, std::vector<facts::Table>& all);
+
+}  // namespace netsplit::kubernetes

@@ -1,0 +1,64 @@
+#include <catch2/catch_test_macros.hpp>
+#include <catch2/generators/catch_generators.hpp>
+#include <string>
+
+#include "core/scenario/teaching/default_diagram.h"
+#include "tests/web/app/desk.h"
+#include "tests/web/views/diagram/easel.h"
+
+namespace netsplit::table_test {
+namespace {
+
+void open_at(Desk& desk, const char* lesson, Time time) {
+  REQUIRE(desk.app->open_named(lesson));
+  desk.rest();
+  desk.app->seek_to(time);
+  desk.arrive();
+  desk.rest();
+}
+
+}  // namespace
+
+TEST_CASE("the tables of the roles are whole and readable, also on a phone", "[full]") {
+  struct Case {
+    const char* lesson;
+    Time at;
+    const char* said;
+  };
+  Easel easel;
+  for (const Case& c :
+       {Case{"databases/two_doctors", 1450ms, "ERROR 40001"}, Case{"cdn/old_price_in_sydney", 25s, "v1 stale"},
+        Case{"kubernetes/yaml_to_pod", 25s, "The scheduler says"}, Case{"databases/zone_and_one_more", 3s, "copies up"},
+        Case{"databases/hot_range", 2s, "Ranges"}, Case{"databases/clock_400ms_off", 5s, "Clock offsets"},
+        Case{"aws/cells", 1s, "customers"}}) {
+    easel.open(Easel::load(c.lesson), side_picture_of(true));
+    for (const Point size : {Point{378, 600}, Point{880, 300}}) {
+      INFO(c.lesson << " at a width of " << size.x);
+      easel.draw(c.at, size);
+      CHECK(easel.said().find(c.said) != std::string::npos);
+      CHECK(easel.unreadable() == std::vector<std::string>{});
+    }
+  }
+}
+
+TEST_CASE("tables cover no node, and those without room are a tap away", "[full]") {
+  Desk desk({.embed = true, .reduced_motion = true, .controls = "none"}, nullptr, {390, 340});
+  open_at(desk, "databases/two_doctors", 1450ms);
+  for (const auto& [name, at] : desk.nodes()) CHECK(at.y < desk.widget("stage.side").min.y);
+  REQUIRE(desk.has_widget("diagram.text.carol"));
+  desk.click("diagram.next_page");
+  desk.rest();
+  CHECK_FALSE(desk.has_widget("diagram.text.carol"));
+}
+
+TEST_CASE("the text view has the tables, and a click on a row selects its node", "[full]") {
+  Desk desk({.reduced_motion = true});
+  open_at(desk, "cdn/old_price_in_sydney", 25s);
+  desk.rest(20);
+  CHECK(desk.page.mirror.find("edge-syd, object 0 v1 stale, object 1 v1") != std::string::npos);
+  desk.click("diagram.text.v1 stale");
+  desk.rest(20);
+  CHECK(desk.page.mirror.find("Selected: edge-syd") != std::string::npos);
+}
+
+}  // namespace netsplit::table_test
