@@ -7,7 +7,6 @@
 #include "imgui_internal.h"
 #include "web/base/words.h"
 #include "web/model/nodes/node_actions.h"
-#include "web/views/scene/lesson/paint_queues.h"
 #include "web/views/scene/lesson/picture_layout.h"
 #include "web/views/scene/paint/annotations.h"
 #include "web/views/scene/paint/fitted_layout.h"
@@ -61,7 +60,6 @@ void Stage::Scene::refresh(const StageContext& context) {
     gestures = Gestures();
     menus = Menus();
     standings.clear();
-    meters = PoolMeters();
     captions = Captions();
     traffic = Traffic();
     used = UsedLinks();
@@ -77,7 +75,6 @@ void Stage::Scene::refresh(const StageContext& context) {
   presence = presence_now;
   if (stale) plan_layout(context);
   standings.follow(context.timeline);
-  meters.follow(world, standings);
   captions.follow(world, standings);
   traffic.follow(context.timeline, context.index.edition());
   follow.step(context.timeline, context.index.edition(), context.selection);
@@ -165,11 +162,8 @@ void Stage::Scene::go_along(const StageContext& context) {
 
 void Stage::Scene::paint(const StageContext& context) {
   ImDrawList& list = *ImGui::GetWindowDrawList();
-  std::vector<Box> covered = buttons;
-  if (context.picture) paint_queues(context, lesson, frame, pane, covered);
-  const Picture picture{context, layout,  camera,  frame,     standings,
-                        traffic, load,    follow,  hovered,   pane,
-                        covered, &meters, &legend, &captions, context.picture ? &lesson : nullptr};
+  const Picture picture{context, layout,  camera, frame,   standings, traffic,   load,
+                        follow,  hovered, pane,   buttons, &legend,   &captions, context.picture ? &lesson : nullptr};
   paint_areas(picture, list);
   fill_painter(picture, painter);
   painter.queue(list);

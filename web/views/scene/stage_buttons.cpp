@@ -133,15 +133,7 @@ void Stage::Scene::place_node_button(const StageContext& context, const Station&
   std::vector<Box> taken_by_nodes = buttons;
   for (const Station& s : frame.stations)
     if (s.seen() && &s != &station) taken_by_nodes.push_back(Box{s.centre, s.centre}.grown(s.radius + 2));
-  std::vector<Box> taken_at_all = taken_by_nodes;
-  const Picture picture{context, layout, camera, frame, standings, traffic, load, follow, hovered, pane, buttons};
-  if (const auto pile = has_gauges(picture, node_id(node)) ? box_of_pile(picture, node_id(node)) : std::nullopt)
-    taken_at_all.push_back(*pile);
-  // Further away than this, the button would seem to belong to another node.
-  constexpr std::size_t kNear = 16;
-  const auto near = std::span(places).first(std::min(places.size(), kNear));
-  std::size_t free = first_free(near, taken_at_all);
-  if (free == near.size()) free = first_free(places, taken_by_nodes);
+  const std::size_t free = first_free(places, taken_by_nodes);
   // In a crowd there is no free place.
   buttons.push_back(places.empty() ? Box{station.centre, station.centre + Point{size, size}}
                                    : places[free % places.size()]);

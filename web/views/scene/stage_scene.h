@@ -36,7 +36,6 @@ struct Stage::Scene {
   Painter painter;
   LegendMemory legend;
   Standings standings;
-  PoolMeters meters;
   Captions captions;
   LivePicture lesson;
   CardDeck cards;

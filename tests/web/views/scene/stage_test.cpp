@@ -7,7 +7,6 @@
 
 #include "core/protocols/parts/raft/config.h"
 #include "tests/web/views/scene/running_system.h"
-#include "web/views/scene/paint/meters.h"
 #include "web/views/scene/paint/tips.h"
 
 namespace netsplit::stage_test {
@@ -422,25 +421,10 @@ TEST_CASE("The stage shows the pools of a lesson about them, also in an embed an
   for (const ImVec2 size : {ImVec2{696, 488}, ImVec2{358, 372}, ImVec2{390, 240}}) {
     INFO(size.x);
     const Desk desk(lesson.c_str(), size, ms(5000));
-    CHECK(desk.shows("stage.meter.api"));
-    CHECK(desk.shows("stage.meter.new_api"));
-    CHECK_FALSE(desk.shows("stage.meter.payments"));
+    CHECK(desk.shows("stage.value.api.pool 10/10"));
+    CHECK(desk.shows("stage.queue.api"));
+    CHECK_FALSE(desk.shows("stage.queue.new_api"));
   }
-}
-
-TEST_CASE("A meter counts a pool's connections and the requests that wait for one", "[picture][full]") {
-  const RunningSystem lesson(builtin_text("databases/pool_ran_dry").c_str());
-  const auto read = [&](std::string_view node) {
-    return meter_of(lesson.timeline->world().role(lesson.node(node))).value_or(PoolMeter{});
-  };
-  lesson.timeline->seek(ms(5000));
-  CHECK(read("api").what == "connections");
-  CHECK(read("api").size == 10);
-  CHECK(read("api").in_use == 10);
-  CHECK(read("api").waiting > 0);
-  CHECK(read("new_api").in_use < 10);
-  CHECK(read("new_api").waiting == 0);
-  CHECK(read("payments") == PoolMeter{});
 }
 
 TEST_CASE("Message kinds that share a hue share an entry of the legend", "[picture]") {

@@ -372,7 +372,6 @@ Layout in_columns(std::span<const LayoutNode> nodes, const Members& members, flo
   all.box = {all.box.min - Point{0, kPile.y}, all.box.max + Point{kPile.x, 0}};
   Layout layout = layout_of(std::move(all), nodes);
   layout.banded = banded;
-  for (const std::size_t n : members) layout.has_meter_room[n] = nodes[n].has_meter && !banded;
   return layout;
 }
 

@@ -314,7 +314,6 @@ Layout layout_of(Block scene, std::span<const LayoutNode> nodes) {
   layout.nodes.resize(nodes.size());
   layout.cluster_of.resize(nodes.size());
   layout.name_above.resize(nodes.size());
-  layout.has_meter_room.resize(nodes.size());
   for (std::size_t i = 0; i < scene.nodes.size(); ++i) {
     const Block::Place& place = scene.nodes[i];
     layout.nodes[place.node] = place.at;

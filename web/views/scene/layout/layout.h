@@ -62,7 +62,6 @@ struct Layout {
   std::vector<Point> nodes;
   std::vector<float> radii;             ///< by node; 0 for an absent node, which lies at the centre of its role's nodes
   std::vector<bool> name_above;         ///< by node: away from the middle of its ring, where its links are
-  std::vector<bool> has_meter_room;     ///< by node: there is room for a meter below its name
   std::vector<std::size_t> cluster_of;  ///< by node
   std::vector<LayoutCluster> clusters;
   std::vector<LayoutArea> areas;  ///< regions before their zones

@@ -1,4 +1,4 @@
-// What a lesson's picture adds among the nodes.
+// What a lesson's picture, and the gauges, add among the nodes.
 #include "web/views/scene/paint/annotations.h"
 
 #include <algorithm>
@@ -8,12 +8,23 @@
 #include <string>
 #include <string_view>
 
+#include "web/base/format.h"
+#include "web/base/words.h"
+#include "web/model/nodes/gauges.h"
 #include "web/views/scene/layout/blocks.h"
 
 namespace netsplit {
 namespace {
 
+/// Most tasks that wait for the CPU are requests that the role has not seen yet, so they count too.
+std::int64_t waiting_at(const Picture& p, NodeId node) {
+  if (const auto told = p.lesson ? p.lesson->of(node).queue : std::nullopt) return *told;
+  if (!p.has_gauges(node) || is_off(p.world().state(node))) return 0;
+  return static_cast<std::int64_t>(p.traffic.piles.of(node).size() + p.world().waiting(node));
+}
+
 ImFont* pill_font(const Picture& p) {
+  if (!p.lesson) return p.fonts().regular12;
   return p.frame.disc >= 18 && p.pane.size().x >= 500 ? p.fonts().semibold14 : p.fonts().semibold12;
 }
 
@@ -152,22 +163,63 @@ void leave_out_hidden(const LessonPicture& picture, const LivePicture& live, Fra
   });
 }
 
-Point size_of_lesson_captions(const Picture& p, NodeId node) {
+std::vector<lesson::ShownText> captions_of(const Picture& p, NodeId node) {
+  if (p.lesson && !p.dims(node) && !p.lesson->of(node).captions.empty()) return p.lesson->of(node).captions;
+  if (!p.has_gauges(node) || p.frame.disc < 7 || is_off(p.world().state(node))) return {};
+  std::vector<lesson::ShownText> all = p.captions->of(node).gauges;
+  if (const Gauges gauges = gauges_of(p.world(), node); gauges.clock_matters())
+    all.push_back({trf("clock {}{}", gauges.clock_error > Duration{} ? "+" : "", short_duration(gauges.clock_error)),
+                   Tone::waiting});
+  return all;
+}
+
+Point size_of_captions(const Picture& p, std::span<const lesson::ShownText> captions) {
   Point size;
-  if (!p.lesson || p.dims(node)) return size;
-  for (const lesson::ShownText& caption : p.lesson->of(node).captions) {
+  for (const lesson::ShownText& caption : captions) {
     const Point pill = pill_size(p, caption.text);
     size = {std::max(size.x, pill.x), size.y + pill.y + 3};
   }
   return size;
 }
 
-void paint_lesson_captions(const Picture& p, ImDrawList& list, NodeId node, Point top) {
-  if (!p.lesson || p.dims(node)) return;
-  for (const lesson::ShownText& caption : p.lesson->of(node).captions) {
+void paint_captions(const Picture& p, ImDrawList& list, NodeId node, std::span<const lesson::ShownText> captions,
+                    Point top) {
+  for (const lesson::ShownText& caption : captions) {
     const Point size = pill_size(p, caption.text);
     paint_pill(p, list, top + Point{-size.x / 2, 3}, caption, 4, "stage.value." + p.world().host(node).name + '.');
     top.y += size.y + 3;
+  }
+}
+
+void paint_piles(const Picture& p, ImDrawList& list, std::vector<Box>& taken) {
+  constexpr std::int64_t kColumns = 5;
+  constexpr float kCountHeight = 16;
+  const ImU32 ink = p.theme().tone(Tone::waiting);
+  for (std::size_t n = 0; n < p.frame.stations.size(); ++n) {
+    const Station& station = p.frame.stations[n];
+    const std::int64_t count = station.radius >= 6 ? waiting_at(p, node_id(n)) : 0;
+    if (count <= 0) continue;
+    const float pitch = std::clamp(std::round(station.radius * 0.3f), 3.0f, 11.0f);
+    const Point foot{std::round(station.centre.x + station.radius + 6),
+                     std::round(station.centre.y + station.radius / 2)};
+    const std::int64_t rows =
+        std::clamp<std::int64_t>(std::llround((foot.y - p.pane.min.y - kCountHeight) / pitch - 0.5f), 1, 8);
+    Box pile{foot, foot};
+    for (std::int64_t i = 0; i < std::min(count, rows * kColumns); ++i) {
+      const std::int64_t row = i / kColumns;
+      const Point min = foot + Point{static_cast<float>(i % kColumns), -static_cast<float>(row + 1)} * pitch;
+      const Box item{min, min + Point{pitch - 1, pitch - 1}};
+      list.AddRectFilled(px(item.min), px(item.max), ink);
+      pile = pile.joined(item);
+    }
+    if (count > kColumns && station.radius >= 11) {
+      const std::string number = format_count(static_cast<std::uint64_t>(count));
+      pile.min.y -= kCountHeight;
+      pile.max.x = std::max(pile.max.x, pile.min.x + text_width(p.fonts().semibold12, number));
+      draw_text(list, p.fonts().semibold12, px(pile.min), ink, number);
+    }
+    taken.push_back(pile);
+    p.context.ui.log.add("stage.queue." + p.world().host(node_id(n)).name, px(pile.min), px(pile.max));
   }
 }
 

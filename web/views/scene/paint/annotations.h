@@ -9,9 +9,14 @@ namespace netsplit {
 /// Removes the messages that the picture hides, and all that leads to a hidden node.
 void leave_out_hidden(const LessonPicture& picture, const LivePicture& live, Frame& frame);
 
-/// What the lesson writes below a node's name. `top` is the middle of the upper edge.
-Point size_of_lesson_captions(const Picture& picture, NodeId node);
-void paint_lesson_captions(const Picture& picture, ImDrawList& list, NodeId node, Point top);
+/// What stands below a node's name: the lesson's captions, or else its gauges.
+std::vector<lesson::ShownText> captions_of(const Picture& picture, NodeId node);
+Point size_of_captions(const Picture& picture, std::span<const lesson::ShownText> captions);
+/// `top` is the middle of the upper edge.
+void paint_captions(const Picture& picture, ImDrawList& list, NodeId node, std::span<const lesson::ShownText> captions,
+                    Point top);
+/// The requests that wait at each node, as a pile beside it. It adds their room to `taken`.
+void paint_piles(const Picture& picture, ImDrawList& list, std::vector<Box>& taken);
 
 /// Timers, callouts and the content of messages. They avoid `taken`, and add to it.
 void paint_annotations(const Picture& picture, std::vector<Box>& taken, ImDrawList& list);

@@ -1,7 +1,10 @@
 #include "web/views/scene/paint/captions.h"
 
+#include <cmath>
+#include <optional>
 #include <utility>
 
+#include "core/contracts/resource.h"
 #include "core/protocols/catalog.h"
 #include "core/protocols/mesh_graph.h"
 #include "core/text/plain_text.h"
@@ -9,29 +12,55 @@
 #include "web/base/words.h"
 
 namespace netsplit {
+namespace {
 
-void Captions::read_values(const World& world, NodeId node) {
+/// Finds the pool of a role that is closest to running out.
+class FullestPool final : public resource::Reader {
+ public:
+  void resource(const resource::Reading& reading) override {
+    const auto strain = [](const resource::Reading& r) { return std::pair(r.waiting, r.in_use / r.capacity); };
+    if (reading.kind == resource::Kind::pool && reading.capacity > 0 && (!found || strain(reading) > strain(*found)))
+      found = reading;
+  }
+  void server(const resource::ServerReading& /*reading*/) override {}
+  Time elapsed() const override { return {}; }
+  bool is_syncing() const override { return false; }
+
+  std::optional<resource::Reading> found;
+};
+
+void add_pool(const World& world, NodeId node, Caption& caption) {
+  const RoleEntry* role = find_role(world.host(node).role_name);
+  FullestPool pools;
+  if (role && role->workflows && role->resources) role->resources(world.role(node), pools);
+  if (const auto& pool = pools.found)
+    caption.gauges.push_back({trf("pool {}/{}", std::llround(pool->in_use), std::llround(pool->capacity)),
+                              pool->waiting > 0                ? Tone::bad
+                              : pool->in_use >= pool->capacity ? Tone::waiting
+                                                               : Tone::plain});
+}
+
+}  // namespace
+
+void Captions::add_values(const World& world, NodeId node) {
   constexpr std::size_t kLongestKey = 12;
   constexpr std::size_t kLongestValue = 20;
-  Caption& caption = captions_[index_of(node)];
-  caption.values.clear();
-  caption.stamp.clear();
-  caption.discarded.clear();
+  std::vector<facts::Table::Text>& gauges = captions_[index_of(node)].gauges;
   const RoleEntry* role = find_role(world.host(node).role_name);
-  if (!role || role->contract != "kv" || is_off(world.state(node))) return;
+  if (!role || role->contract != "kv") return;
   const Described described = describe_briefly(world, node).role;
   const Described* values = described.find("value");
   if (!values) return;
   too_many_keys_ = too_many_keys_ || values->children.size() > kMostKeys;
   for (const Described& value : values->children)
-    caption.values.push_back(one_line(value.name, kLongestKey) + ": " + one_line(value.text, kLongestValue));
+    gauges.push_back({one_line(value.name, kLongestKey) + ": " + one_line(value.text, kLongestValue)});
   const Described* stamps = described.find("stamp");
-  if (stamps && stamps->children.size() == 1 && caption.values.size() == 1)
-    caption.stamp = trf("stamp {}", one_line(stamps->children.front().text, kLongestValue));
-  const Described* discarded = caption.stamp.empty() ? nullptr : described.find("discarded write");
+  if (!stamps || stamps->children.size() != 1 || gauges.size() != 1) return;
+  gauges.push_back({trf("stamp {}", one_line(stamps->children.front().text, kLongestValue))});
+  const Described* discarded = described.find("discarded write");
   if (!discarded) return;
-  caption.discarded = {trf("discarded: {}", one_line(discarded->find("value")->text, kLongestValue)),
-                       trf("stamp {}", one_line(discarded->find("stamp")->text, kLongestValue))};
+  gauges.push_back({trf("discarded: {}", one_line(discarded->find("value")->text, kLongestValue)), Tone::waiting});
+  gauges.push_back({trf("stamp {}", one_line(discarded->find("stamp")->text, kLongestValue)), Tone::waiting});
 }
 
 void Captions::follow(const World& world, const Standings& standings) {
@@ -41,14 +70,21 @@ void Captions::follow(const World& world, const Standings& standings) {
   for (std::size_t i = 0; i < captions_.size(); ++i) {
     if (std::exchange(editions_[i], standings.edition_of(node_id(i))) == standings.edition_of(node_id(i))) continue;
     changed = true;
-    if (!too_many_keys_ && captions_.size() <= kMostNodesWithValues) read_values(world, node_id(i));
+    captions_[i].gauges.clear();
+    if (is_off(world.state(node_id(i)))) continue;
+    const bool shows_values = !too_many_keys_ && captions_.size() <= kMostNodesWithValues;
+    if (shows_values) add_values(world, node_id(i));
+    if (shows_values && too_many_keys_) {
+      editions_.assign(editions_.size(), 0);
+      return follow(world, standings);
+    }
+    add_pool(world, node_id(i), captions_[i]);
   }
   if (!changed) return;
   const MeshReader* mesh = mesh_reader_of(world);
   const std::vector<MeshHost> hosts = mesh ? mesh->hosts(world) : std::vector<MeshHost>(captions_.size());
   any_sidecar_ = false;
   for (std::size_t i = 0; i < captions_.size(); ++i) {
-    if (too_many_keys_) captions_[i] = {};
     captions_[i].has_sidecar = hosts[i].has_sidecar;
     captions_[i].ejected = hosts[i].ejected;
     any_sidecar_ = any_sidecar_ || hosts[i].has_sidecar;

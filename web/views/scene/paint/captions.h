@@ -1,18 +1,18 @@
 #pragma once
-#include <string>
+#include <cstdint>
 #include <vector>
 
+#include "core/contracts/facts/table.h"
 #include "web/model/nodes/standings.h"
 
 namespace netsplit {
 
-/// What the stage shows at a node besides its name and its standing.
+/// What the network shows at a node besides its standing.
 struct Caption {
-  std::vector<std::string> values;     ///< "price: $10"; none if the servers store too many keys to show
-  std::string stamp;                   ///< of the only value, where the store orders writes by it
-  std::vector<std::string> discarded;  ///< lines about a write that lost to that value
+  /// What a small store holds, and how full a pool of connections is.
+  std::vector<facts::Table::Text> gauges;
   bool has_sidecar = false;
-  bool ejected = false;  ///< by the proxy of a caller
+  bool ejected = false;
 };
 
 /// A role offers its data as the group "value", with a field for each key, and their timestamps as the group "stamp".
@@ -28,11 +28,11 @@ class Captions {
   bool any_sidecar() const { return any_sidecar_; }
 
  private:
-  void read_values(const World& world, NodeId node);
+  void add_values(const World& world, NodeId node);
 
   std::vector<Caption> captions_;
   std::vector<std::uint64_t> editions_;
-  bool too_many_keys_ = false;  ///< It stays set, so that values do not come and go.
+  bool too_many_keys_ = false;  ///< Once a store has had too many, none shows its values.
   bool any_sidecar_ = false;
 };
 

@@ -8,7 +8,6 @@
 #include "web/views/scene/paint/captions.h"
 #include "web/views/scene/paint/frame.h"
 #include "web/views/scene/paint/legend_memory.h"
-#include "web/views/scene/paint/meters.h"
 #include "web/views/scene/paint/pick.h"
 
 namespace netsplit {
@@ -34,13 +33,14 @@ struct Picture {
   const Pick& hovered;
   Box pane;
   std::span<const Box> buttons;        ///< lie over the picture: no name goes under them
-  const PoolMeters* meters = nullptr;  ///< null in a picture without names
   LegendMemory* legend = nullptr;      ///< null in a picture without a legend
   const Captions* captions = nullptr;  ///< null in a picture without names
 
   const LivePicture* lesson = nullptr;  ///< null unless `context` has a picture
 
   bool dims(NodeId id) const { return lesson && context.picture->dims(world().host(id).name); }
+  /// A lesson has them only if it asks for them.
+  bool has_gauges(NodeId id) const { return captions && (!lesson || context.picture->gauges) && !dims(id); }
   const World& world() const { return context.timeline.world(); }
   const Theme& theme() const { return context.ui.theme; }
   const Palette& colours() const { return context.ui.theme.colours; }
@@ -73,29 +73,12 @@ float area_corner(const Picture& picture, const LayoutArea& area);
 void add_marks(const Picture& picture, Painter& painter);
 /// The same in place of it.
 void fill_painter(const Picture& picture, Painter& painter);
-/// Glyphs, badges, clocks, queues.
+/// Glyphs, badges, and proxies.
 void paint_details(const Picture& picture, ImDrawList& list);
 /// A proxy of a service mesh, as a square of this size.
 void paint_sidecar(const Picture& picture, ImDrawList& list, Point centre, float size);
-/// What waits at the nodes, how their requests ended lately, and clocks that are wrong.
-void paint_gauges(const Picture& picture, ImDrawList& list);
-/// The requests and tasks that wait at a node, as a pile beside it, and where that stands; nothing when there are none.
-void paint_pile(const Picture& picture, ImDrawList& list, NodeId node);
-std::optional<Box> box_of_pile(const Picture& picture, NodeId node);
-/// Draws the legend of the piles from this point on. Returns its width; 0 when no legend is needed.
-float paint_pile_legend(const Picture& picture, ImDrawList& list, Point at);
-/// The node is in sight, and large enough for something beside it.
-bool has_gauges(const Picture& picture, NodeId node);
-/// Rings of nodes at which all requests of the last second were served.
-void add_whole_rings(const Picture& picture, Painter& painter);
-/// How requests ended there in the last second, as a ring around it, where some failed.
-void paint_answers(const Picture& picture, ImDrawList& list, NodeId node);
-/// How far outside of a disc that ring is. Names stand behind it.
+/// The room around a disc for the ring of its timer. Names stand behind it.
 inline float ring_room(float disc) { return std::clamp(disc * 0.36f, 3.0f, 8.0f); }
-/// Requests that were asked again, on their way and where they wait.
-ImU32 colour_of_again(const Theme& theme);
-/// Where they stand.
-void add_gauges(const Picture& picture, std::vector<Box>& taken);
 /// Names and what they say; the lines of `under` are interrupted for them. Returns what must not be written over: discs and names.
 std::vector<Box> paint_names(const Picture& picture, Painter& under, ImDrawList& list);
 /// The followed message, over all others; its way so far goes into the painter.

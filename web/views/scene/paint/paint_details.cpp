@@ -103,7 +103,6 @@ void paint_details(const Picture& p, ImDrawList& list) {
     const Station& station = p.frame.stations[i];
     if (station.seen() && p.pane.grown(p.frame.disc * 3).contains(station.centre)) paint_node(p, list, node_id(i));
   }
-  paint_gauges(p, list);
   for (std::size_t i = 0; i < p.frame.stations.size(); ++i) paint_sidecar_of(p, list, node_id(i));
 }
 

@@ -65,7 +65,7 @@ void add_flights(const Picture& p, Painter& painter) {
     mark.size = f.size;
     mark.colour = p.theme().kind_hue(p.context.index.kind_number(f.packet.message->label()));
     if (const Want want = p.traffic.piles.want_of(f.packet); want != Want::first) {
-      mark.colour = want == Want::again ? colour_of_again(p.theme()) : faded(p.colours().muted, 0.7f);
+      mark.colour = want == Want::again ? p.colours().kinds[3] : faded(p.colours().muted, 0.7f);
       mark.shape = want == Want::again ? 2 : 1;
       // A halo sets retries apart, because no message kind has one.
       if (want == Want::again) mark.halo = faded(mark.colour, 0.55f);
@@ -215,7 +215,6 @@ void fill_painter(const Picture& picture, Painter& painter) {
 }
 
 void add_marks(const Picture& picture, Painter& painter) {
-  add_whole_rings(picture, painter);
   add_links(picture, painter);
   if (picture.context.chain) add_chain(picture, painter);
   if (picture.follow.on()) add_trail(picture, painter);

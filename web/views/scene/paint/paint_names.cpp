@@ -16,9 +16,6 @@ namespace {
 constexpr std::size_t kFew = 24;          ///< Up to this many nodes get two lines each, and try hard to find room.
 constexpr std::size_t kAlwaysNamed = 12;  ///< Up to this many nodes get a leader line rather than no name.
 constexpr float kSmallLine = 15;
-constexpr float kValueLine = 19;
-constexpr float kValueMargin = 5;
-constexpr Point kMeterBar{60, 9};  ///< with the space above and below it
 
 struct Name {
   NodeId node = kNobody;
@@ -26,63 +23,19 @@ struct Name {
   std::string_view word;  ///< second line; may be empty
   ImU32 word_colour = 0;
   ImFont* font = nullptr;
-  const PoolMeter* meter = nullptr;  ///< drawn in place of the word
-  bool has_meter_room = false;
-  const Caption* caption = nullptr;  ///< null unless it has values, which stand below the word
+  std::vector<lesson::ShownText> captions = {};  ///< They stand below the word.
 };
-
-/// "7/10 connections", or "10/10, 4 waiting". Without room for both, only the second part.
-std::string meter_words(const PoolMeter& m, bool has_room) {
-  if (m.waiting == 0) return fmt::format("{}/{} {}", m.in_use, m.size, m.what);
-  const std::string waiting = trf("{} waiting", format_count(static_cast<std::uint64_t>(m.waiting)));
-  return has_room ? fmt::format("{}/{}, {}", m.in_use, m.size, waiting) : waiting;
-}
-
-/// Where the layout has left no room for it, a meter is shown only while requests wait.
-void add_meter(const Picture& p, Name& name) {
-  const PoolMeter* meter = p.meters ? p.meters->of(name.node) : nullptr;
-  if (!meter || (p.lesson && !p.context.picture->gauges) || p.world().state(name.node) == HostState::paused) return;
-  name.has_meter_room = p.layout.has_meter_room[index_of(name.node)] && p.frame.disc >= 9;
-  if (name.has_meter_room || meter->waiting > 0) name.meter = meter;
-}
-
-/// Values take the place of a word that says only that all is well.
-void add_values(const Picture& p, Name& name, const NodeLook& look) {
-  if (p.lesson && !p.lesson->of(name.node).captions.empty()) {
-    name.meter = nullptr;
-    return;
-  }
-  if (!p.captions || (p.lesson && !p.context.picture->gauges) || p.captions->of(name.node).values.empty() ||
-      p.frame.disc < 7)
-    return;
-  name.caption = &p.captions->of(name.node);
-  if (look.tone != Tone::waiting && look.tone != Tone::bad) name.word = {};
-}
-
-Point size_of_values(const Picture& p, const Caption& caption) {
-  ImFont* small = p.fonts().regular12;
-  Point size{text_width(small, caption.stamp), caption.stamp.empty() ? 0.0f : kSmallLine};
-  for (const std::string& value : caption.values)
-    size = {std::max(size.x, text_width(small, value) + 2 * kValueMargin), size.y + kValueLine};
-  for (const std::string& line : caption.discarded)
-    size = {std::max(size.x, text_width(small, line)), size.y + kSmallLine};
-  return size;
-}
 
 /// "broker" adds nothing to the name "broker1".
 bool repeats(std::string_view name, std::string_view word) {
   return name.substr(0, name.find_last_not_of("0123456789-") + 1) == word;
 }
 
-/// The size of what stands below the name. A meter's size does not depend on its reading, so that its label stays in place.
+/// The size of what stands below the name.
 Point size_of_details(const Picture& p, const Name& name) {
-  ImFont* small = p.fonts().regular12;
-  const Point values = name.caption ? size_of_values(p, *name.caption) : size_of_lesson_captions(p, name.node);
-  if (!name.meter)
-    return {std::max(values.x, text_width(small, name.word)), values.y + (name.word.empty() ? 0.0f : kSmallLine)};
-  if (!name.has_meter_room) return {kMeterBar.x, kMeterBar.y + kSmallLine};
-  const PoolMeter full{name.meter->what, name.meter->size, name.meter->size, 0};
-  return {std::max(kMeterBar.x, text_width(small, meter_words(full, true))), kMeterBar.y + kSmallLine};
+  const Point captions = size_of_captions(p, name.captions);
+  return {std::max(captions.x, text_width(p.fonts().regular12, name.word)),
+          captions.y + (name.word.empty() ? 0.0f : kSmallLine)};
 }
 
 /// The priority of a node's name: selected or hovered nodes first, then those that stand out.
@@ -152,8 +105,9 @@ std::vector<Name> names_to_place(const Picture& p, std::vector<LabelWish>& wishe
       name.word = look.word;
       name.word_colour = look.tone == Tone::plain ? p.colours().muted : p.theme().tone(look.tone);
     }
-    add_meter(p, name);
-    add_values(p, name, look);
+    name.captions = captions_of(p, c.node);
+    // Gauges take the place of a word that says only that all is well.
+    if (!p.lesson && !name.captions.empty() && look.tone != Tone::waiting && look.tone != Tone::bad) name.word = {};
     const float line = name.font->FontSize * name.font->Scale + 2;
     const float width = text_width(name.font, name.text);
     const Point details = size_of_details(p, name);
@@ -164,7 +118,7 @@ std::vector<Name> names_to_place(const Picture& p, std::vector<LabelWish>& wishe
     if (is_circled(p, c.node)) wish.radius += 14;
     wish.size = {std::max(width, details.x) + 4, line + details.y};
     if (details.y > 0) wish.short_size = {width + 4, line};
-    wish.rather_whole = name.caption != nullptr || p.lesson != nullptr;
+    wish.rather_whole = !name.captions.empty() || p.lesson != nullptr;
     wish.above = p.layout.name_above[index_of(c.node)];
     wish.must = c.rank < 2 || few;
     wish.may_leave = c.rank < 2 || p.layout.seen() <= kAlwaysNamed;
@@ -199,53 +153,6 @@ void paint_small_line(const Picture& p, ImDrawList& list, Point top, ImU32 colou
              text);
 }
 
-/// A slot for each unit, filled while it is in use. A large pool is one bar. `top` is the middle of the upper edge.
-void paint_meter(const Picture& p, ImDrawList& list, const Name& name, Point top) {
-  constexpr std::int64_t kMostSlots = 20;
-  const PoolMeter& m = *name.meter;
-  const ImU32 colour = p.theme().tone(m.waiting > 0 ? Tone::bad : m.in_use == m.size ? Tone::waiting : Tone::active);
-  const std::int64_t slots = m.size <= kMostSlots ? m.size : 1;
-  const float pitch = std::floor(kMeterBar.x / static_cast<float>(slots));
-  const float width = pitch * static_cast<float>(slots);
-  const Point min{std::round(top.x - width / 2), std::round(top.y + 1)};
-  const float bottom = min.y + kMeterBar.y - 3;
-  const float filled = min.x + std::ceil(width * static_cast<float>(m.in_use) / static_cast<float>(m.size));
-  for (std::int64_t i = 0; i < slots; ++i) {
-    const float left = min.x + pitch * static_cast<float>(i);
-    const float right = left + pitch - 1;
-    list.AddRectFilled({left, min.y}, {right, bottom}, faded(p.colours().muted, 0.35f));
-    if (filled > left) list.AddRectFilled({left, min.y}, {std::min(right, filled), bottom}, colour);
-  }
-  const std::string id = "stage.meter." + p.world().host(name.node).name;
-  p.context.ui.log.add(id, px(min), {min.x + width, bottom});
-  paint_small_line(p, list, top + Point{0, kMeterBar.y}, m.in_use == m.size ? colour : p.colours().muted,
-                   meter_words(m, name.has_meter_room));
-}
-
-/// `top` is the middle of the upper edge.
-void paint_values(const Picture& p, ImDrawList& list, const Name& name, Point top) {
-  ImFont* small = p.fonts().regular12;
-  const std::string id = "stage.value." + p.world().host(name.node).name + '.';
-  for (const std::string& value : name.caption->values) {
-    const float width = std::ceil(text_width(small, value));
-    const Point min{std::round(top.x - width / 2 - kValueMargin), std::round(top.y + 1)};
-    const Point max = min + Point{width + 2 * kValueMargin, kValueLine - 2};
-    list.AddRectFilled(px(min), px(max), faded(p.colours().raised, 0.6f), 4);
-    list.AddRect(px(min), px(max), p.colours().faint, 4);
-    draw_text(list, small, px(min + Point{kValueMargin, 1}), p.colours().text, value);
-    p.context.ui.log.add(id + value, px(min), px(max));
-    top.y += kValueLine;
-  }
-  if (name.caption->stamp.empty()) return;
-  const auto add_line = [&](ImU32 ink, const std::string& line) {
-    paint_small_line(p, list, top, ink, line);
-    p.context.ui.log.add(id + line, px(top), px(top + Point{1, kSmallLine}));
-    top.y += kSmallLine;
-  };
-  add_line(p.colours().muted, name.caption->stamp);
-  for (const std::string& line : name.caption->discarded) add_line(p.theme().tone(Tone::waiting), line);
-}
-
 void paint_name(const Picture& p, ImDrawList& list, const Name& name, const LabelWish& wish, const PlacedLabel& label) {
   if (label.leader) {
     const Point end{std::clamp(wish.anchor.x, label.box.min.x, label.box.max.x),
@@ -261,9 +168,7 @@ void paint_name(const Picture& p, ImDrawList& list, const Name& name, const Labe
   p.context.ui.log.add("stage.name." + p.world().host(name.node).name, px(label.box.min), px(label.box.max));
   if (label.shortened) return;
   const Point below{middle, label.box.max.y - size_of_details(p, name).y};
-  if (name.meter) return paint_meter(p, list, name, below);
-  if (name.caption) paint_values(p, list, name, below + Point{0, name.word.empty() ? 0.0f : kSmallLine});
-  paint_lesson_captions(p, list, name.node, below + Point{0, name.word.empty() ? 0.0f : kSmallLine});
+  paint_captions(p, list, name.node, name.captions, below + Point{0, name.word.empty() ? 0.0f : kSmallLine});
   if (name.word.empty()) return;
   paint_small_line(p, list, below, name.word_colour, name.word);
   p.context.ui.log.add(fmt::format("stage.word.{}.{}", p.world().host(name.node).name, name.word), px(below),
@@ -355,7 +260,7 @@ std::vector<Box> paint_names(const Picture& p, Painter& under, ImDrawList& list)
   for (const Station& s : p.frame.stations)
     obstacles.push_back(s.seen() ? Box{s.centre, s.centre}.grown(s.radius + 1) : Box{});
   for (const CutView& c : p.frame.cuts) add_obstacles(c, obstacles);
-  add_gauges(p, obstacles);
+  paint_piles(p, list, obstacles);
   obstacles.insert(obstacles.end(), p.buttons.begin(), p.buttons.end());
   const std::size_t first_name = obstacles.size();
   for (const Box& box : boxes_of_area_names(p))

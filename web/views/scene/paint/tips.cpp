@@ -188,7 +188,6 @@ void paint_legend(const Picture& p, ImDrawList& list) {
     draw_text(list, p.fonts().regular12, {x + 20, y - 8}, p.colours().muted, tr("proxy"));
     x += text_width(p.fonts().regular12, tr("proxy")) + 36;
   }
-  x += paint_pile_legend(p, list, {x, y});
   const std::vector<LegendEntry> entries = recent_kinds(p);
   const auto width_of = [&](const LegendEntry& e) { return 18 + text_width(p.fonts().regular12, e.text); };
   std::size_t shown = 0;
