@@ -36,6 +36,17 @@ void add_tables(std::vector<DiagramSpec>& diagrams) {
     diagrams.push_back({.kind = DiagramKind::chart, .beside = i > 0, .table = TableChoice{i}});
 }
 
+DiagramSpec chart_of(const LessonPicture::Card& card) {
+  DiagramSpec spec{.kind = DiagramKind::chart,
+                   .chart = {.title = card.title, .window = card.bar_width, .is_card = true},
+                   .beside = true,
+                   .from = card.from,
+                   .to = card.to};
+  for (const LessonPicture::Entry& entry : card.entries)
+    spec.chart.series.emplace_back(ChartSeries{ChartSeries::Form::rate, entry}).entry.line.text.insert(0, "{} ");
+  return spec;
+}
+
 std::shared_ptr<const LessonPicture> picture_with(PictureDiagrams diagrams) {
   auto picture = std::make_shared<LessonPicture>();
   picture->diagrams = std::make_shared<const PictureDiagrams>(std::move(diagrams));
@@ -89,8 +100,15 @@ const std::shared_ptr<const LessonPicture>& picture_of(DiagramKind kind, bool ha
   return kPictures[static_cast<std::size_t>(kind)][has_companions ? 1 : 0];
 }
 
-std::shared_ptr<const LessonPicture> side_picture_of(bool has_tables) {
+std::shared_ptr<const LessonPicture> side_picture_of(std::span<const LessonPicture::Card> cards, bool has_tables) {
   PictureDiagrams diagrams{.is_paged = true};
+  for (std::size_t i = 0; i < cards.size(); ++i) {
+    const bool is_chart = cards[i].kind == LessonPicture::Card::Kind::chart;
+    if (is_chart) diagrams.all.push_back(chart_of(cards[i]));
+    // Of a chart, the table has only the note.
+    if (!is_chart || !cards[i].note.text.empty())
+      diagrams.all.push_back({.kind = DiagramKind::chart, .beside = true, .table = TableChoice{i, true}});
+  }
   if (has_tables) add_tables(diagrams.all);
   return diagrams.all.empty() ? nullptr : picture_with(std::move(diagrams));
 }

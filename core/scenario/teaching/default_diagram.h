@@ -20,7 +20,7 @@ std::optional<DiagramKind> default_diagram(std::span<const HostSpec> hosts);
 const std::shared_ptr<const LessonPicture>& picture_of(DiagramKind kind, bool has_companions = true);
 /// What is drawn for these diagrams in a run that begins like this: they, and their companions.
 std::vector<DiagramSpec> with_companions(const PictureDiagrams& diagrams, const World& start);
-/// The diagrams that stand beside the nodes. Null if there are none.
-std::shared_ptr<const LessonPicture> side_picture_of(bool has_tables);
+/// The diagrams that stand beside the nodes: what these cards become, and the tables of the roles. Null if there are none.
+std::shared_ptr<const LessonPicture> side_picture_of(std::span<const LessonPicture::Card> cards, bool has_tables);
 
 }  // namespace netsplit

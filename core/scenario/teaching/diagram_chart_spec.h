@@ -38,6 +38,8 @@ struct ChartSpec {
   bool histogram = false;
   bool spans = false;
   bool logs = false;
+  /// As on a card: a record counts only for the first series that it fits, and a rate is by the window and not by the second.
+  bool is_card = false;
 };
 
 }  // namespace netsplit

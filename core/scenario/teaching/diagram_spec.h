@@ -15,9 +15,10 @@ namespace netsplit {
 
 struct TimelineSpec;
 
-/// One of the tables that the roles have (core/protocols/tables.h).
+/// One of the tables that the roles have (core/protocols/tables.h), or one of the picture's cards.
 struct TableChoice {
   std::size_t index = 0;
+  bool is_card = false;
 };
 
 /// One diagram of a picture. It only chooses what is drawn: every mark comes from the run.

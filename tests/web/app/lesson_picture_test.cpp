@@ -30,7 +30,7 @@ TEST_CASE("after an answer the main button plays the moment, and only then comes
   REQUIRE(reader.app->open_text(released_text("course/saga"), "saga.json"));
   reader.learn("go.1");
   CHECK(reader.has_widget("stage.message.send the ticket"));
-  CHECK(reader.has_widget("stage.card.Anna's card statement"));
+  CHECK(reader.has_widget("diagram.text.Anna's card statement"));
   reader.click("lesson.choice0");
   reader.settle();
   CHECK_FALSE(reader.has_widget("lesson.next"));

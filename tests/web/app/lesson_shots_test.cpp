@@ -48,7 +48,8 @@ class Photographer : public Desk {
     std::ofstream(folder_ + '/' + name + ".png", std::ios::binary) << png_of(bitmap);
     fmt::print("{}.png at {} ms{}\n", name, time() / 1'000'000,
                played > 0 ? fmt::format(", after {:.0f} s of watching", played) : "");
-    for (const auto& [id, place] : widgets("card.cut.")) fmt::print("  {}\n", id);
+    for (const auto& [id, place] : widgets("diagram.text."))
+      if (id.ends_with("…")) fmt::print("  {}\n", id);
   }
 
   void walk(const LessonStep& step, std::size_t number) {

@@ -41,24 +41,24 @@ bool suffers_fault(const World& world, NodeId node) {
   return false;
 }
 
-/// Describing a record is slow, so `scope` is filled only when it is needed.
-void count_record(const Step& step, const Record& record, ChartHistory::Series& series,
+/// False if the record does not fit. Describing a record is slow, so `scope` is filled only when it is needed.
+bool count_record(const Step& step, const Record& record, ChartHistory::Series& series,
                   std::optional<lesson::Scope>& scope) {
   const LessonPicture::Entry& entry = series.spec.entry;
-  if (record.kind != entry.record || !counts_records(series.spec)) return;
-  if (!entry.label.empty() && record.label->name != entry.label) return;
+  if (record.kind != entry.record || !counts_records(series.spec)) return false;
+  if (!entry.label.empty() && record.label->name != entry.label) return false;
   if (!entry.node.empty() &&
       (index_of(record.node) >= step.world().nodes() || step.world().host(record.node).name != entry.node))
-    return;
-  if (entry.line.shown_if.empty() && entry.amount.empty()) return series.total.add(record.time, 1);
-  if (!scope) scope = lesson::scope_of(step.timeline, record);
-  lesson::RunValues& values = step.reader().values();
-  if (!values.holds(entry.line.shown_if, *scope)) return;
-  if (entry.amount.empty()) return series.total.add(record.time, 1);
-  if (const auto amount = values.read(entry.amount, *scope); amount && amount->number) {
+    return false;
+  if (!scope && !(entry.line.shown_if.empty() && entry.amount.empty())) scope = lesson::scope_of(step.timeline, record);
+  if (!entry.line.shown_if.empty() && !step.reader().values().holds(entry.line.shown_if, *scope)) return false;
+  if (entry.amount.empty()) {
+    series.total.add(record.time, series.rate_seconds);
+  } else if (const auto amount = step.reader().values().read(entry.amount, *scope); amount && amount->number) {
     series.unit = amount->unit;
-    series.total.add(record.time, static_cast<double>(*amount->number));
+    series.total.add(record.time, static_cast<double>(*amount->number) * series.rate_seconds);
   }
+  return true;
 }
 
 std::optional<double> sample_series(const Step& step, ChartHistory::Series& series) {
@@ -123,8 +123,10 @@ double RunningTotal::rate(Time end, Duration window, Time now) const {
   return growth / std::chrono::duration<double>(window).count();
 }
 
-ChartHistory::ChartHistory(const ChartSpec& spec) {
-  for (const ChartSeries& each : spec.series.empty() ? default_chart_series() : spec.series) series_.push_back({each});
+ChartHistory::ChartHistory(const ChartSpec& spec) : counts_once_(spec.is_card) {
+  const double seconds = spec.is_card ? std::chrono::duration<double>(spec.window).count() : 1;
+  for (const ChartSeries& each : spec.series.empty() ? default_chart_series() : spec.series)
+    series_.push_back({.spec = each, .rate_seconds = seconds});
 }
 
 /// The first and the last step of each stretch, so that no value is stale during a silence.
@@ -141,7 +143,8 @@ bool ChartHistory::is_time_to_sample(const Step& step) {
 void ChartHistory::observe(const Step& step) {
   for (const Step::Numbered& each : step.records) {
     std::optional<lesson::Scope> scope;
-    for (Series& series : series_) count_record(step, each.record, series, scope);
+    for (Series& series : series_)
+      if (count_record(step, each.record, series, scope) && counts_once_) break;
   }
   if (!is_time_to_sample(step)) return;
   for (Series& series : series_) {

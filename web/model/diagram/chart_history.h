@@ -37,6 +37,7 @@ class ChartHistory {
     RunningTotal total = {};                  ///< Of records, or of the growth of a value.
     Track<std::optional<double>> value = {};  ///< Of a condition: 1 while it holds, and else nothing.
     Amount::Unit unit = Amount::Unit::number;
+    double rate_seconds = 1;  ///< Its rate is what is counted in so many seconds.
   };
 
   explicit ChartHistory(const ChartSpec& spec);
@@ -47,6 +48,7 @@ class ChartHistory {
   bool is_time_to_sample(const Step& step);
 
   std::vector<Series> series_;
+  bool counts_once_ = false;
   Time next_sample_{};
 };
 

@@ -202,7 +202,7 @@ void Stage::draw(const StageContext& context, ImVec2 min, ImVec2 max, std::vecto
   if (max.x - min.x < 8 || max.y - min.y < 8) return;
   Scene& s = *scene_;
   s.lesson.follow(context.picture, context.scenario, context.timeline, context.index.edition());
-  s.pane = s.cards.draw(context, s.lesson.shown().cards, pane_of(min, max));
+  s.pane = pane_of(min, max);
   s.diagram_input = {};
   s.words = s.lesson.lines();
   s.draw_side(context);
@@ -210,7 +210,6 @@ void Stage::draw(const StageContext& context, ImVec2 min, ImVec2 max, std::vecto
   s.draw_strip(context);
   max = px(s.pane.max);
   s.refresh(context);
-  if (max.y - min.y < 8) return;  // A card has taken all the room.
   if (context.read_only) s.camera.fit();
   ImGui::PushClipRect(min, max, true);
   ImGui::PushItemFlag(ImGuiItemFlags_Disabled, context.read_only);
@@ -235,7 +234,6 @@ void Stage::draw(const StageContext& context, ImVec2 min, ImVec2 max, std::vecto
   s.paint(context);
   for (const auto& mark : s.side.meaning().marks) s.taken.push_back(mark.box);
   for (const auto& mark : s.strip.meaning().marks) s.taken.push_back(mark.box);
-  s.cards.add_boxes(s.taken);
   s.draw_buttons(context, commands);
   s.menus.draw(context, s.load, commands);
   if (const auto message = s.menus.take_followed()) {
@@ -248,6 +246,7 @@ void Stage::draw(const StageContext& context, ImVec2 min, ImVec2 max, std::vecto
 
 bool Stage::animating() const {
   const Scene& s = *scene_;
+  if (!s.side.up_to_date()) return true;
   if (s.board.is_shown()) return !s.board.up_to_date() || !s.lesson.up_to_date() || s.menus.is_moving();
   if (!s.lesson.up_to_date() || !s.strip.up_to_date()) return true;
   return s.waits_for_tip || s.hover_changed || s.gestures.holding() || s.menus.is_moving() || !s.standings.up_to_date();
@@ -281,7 +280,9 @@ std::span<const NamedHue> Stage::hues() const {
   return (shows_diagrams() ? scene_->board : scene_->strip).meaning().hues;
 }
 
-bool Stage::is_replaying() const { return !scene_->board.up_to_date() || !scene_->strip.up_to_date(); }
+bool Stage::is_replaying() const {
+  return !scene_->board.up_to_date() || !scene_->strip.up_to_date() || !scene_->side.up_to_date();
+}
 bool Stage::shows_diagrams() const { return scene_->board.is_shown(); }
 const DiagramInput& Stage::diagram_input() const { return scene_->diagram_input; }
 

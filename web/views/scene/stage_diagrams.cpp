@@ -53,7 +53,7 @@ void Stage::Scene::draw_diagrams(const StageContext& context, std::vector<Comman
   take_from(board, board.draw(context, lesson, pane), context);
   taken.clear();
   for (const auto& mark : board.meaning().marks) taken.push_back(mark.box);
-  cards.add_boxes(taken);
+  for (const auto& mark : side.meaning().marks) taken.push_back(mark.box);
   if (!context.read_only) menus.draw(context, load, commands);
 }
 
@@ -89,7 +89,8 @@ void Stage::Scene::draw_side(const StageContext& context) {
   const bool has_tables =
       picture ? picture->exhibits && !picture->diagrams : context.strip || context.in_lesson || context.embed;
   if (const std::pair wanted{context.picture, has_tables}; std::exchange(side_made_for, wanted) != wanted)
-    side_picture = side_picture_of(has_tables);
+    side_picture =
+        side_picture_of(picture ? std::span(picture->cards) : std::span<const LessonPicture::Card>(), has_tables);
   StageContext own = context;
   own.picture = side_picture;
   own.pointed = kNobody;
@@ -98,7 +99,9 @@ void Stage::Scene::draw_side(const StageContext& context) {
   const bool is_tight = size.y - height < kLeastForNodes;
   const bool is_beside = size.x >= kLeastWidthForBoth && size.x > (is_tight ? 1.4f : 1.9f) * size.y;
   const float below = std::min({height, std::round(size.y / 2), size.y - kLeastForNodes + 30});
-  if (height == 0 || (!is_beside && (context.in_figure ? is_tight : below < std::min(height, 70.0f))))
+  // A step that asks for the logs is about them, so its cards give way.
+  const bool is_crowded = context.strip && !context.strip_is_optional && size.y - below < 2 * kLeastForNodes;
+  if (height == 0 || (!is_beside && (is_crowded || (context.in_figure ? is_tight : below < std::min(height, 70.0f)))))
     return side.leave_out();
   Box room = pane;
   if (is_beside) {

@@ -8,7 +8,6 @@
 #include "web/views/scene/diagram_board.h"
 #include "web/views/scene/gestures.h"
 #include "web/views/scene/layout/overlay.h"
-#include "web/views/scene/lesson/card_deck.h"
 #include "web/views/scene/menus.h"
 #include "web/views/scene/stage.h"
 #include "web/views/scene/walk.h"
@@ -38,11 +37,10 @@ struct Stage::Scene {
   Standings standings;
   Captions captions;
   LivePicture lesson;
-  CardDeck cards;
   DiagramBoard board{"diagram"};  ///< in place of the nodes
   DiagramBoard strip{"diagram"};  ///< under the nodes
   LivePicture strip_picture;
-  DiagramBoard side{"stage.side"};                    ///< tables, beside the nodes or under them
+  DiagramBoard side{"stage.side"};                    ///< cards and tables, beside the nodes or under them
   std::shared_ptr<const LessonPicture> side_picture;  ///< null unless `side` has something to draw
   std::pair<std::shared_ptr<const LessonPicture>, bool>
       side_made_for;  ///< the picture, and whether it has the roles' tables

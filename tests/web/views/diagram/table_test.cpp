@@ -31,7 +31,7 @@ TEST_CASE("the tables of the roles are whole and readable, also on a phone", "[f
         Case{"kubernetes/yaml_to_pod", 25s, "The scheduler says"}, Case{"databases/zone_and_one_more", 3s, "copies up"},
         Case{"databases/hot_range", 2s, "Ranges"}, Case{"databases/clock_400ms_off", 5s, "Clock offsets"},
         Case{"aws/cells", 1s, "customers"}}) {
-    easel.open(Easel::load(c.lesson), side_picture_of(true));
+    easel.open(Easel::load(c.lesson), side_picture_of({}, true));
     for (const Point size : {Point{378, 600}, Point{880, 300}}) {
       INFO(c.lesson << " at a width of " << size.x);
       easel.draw(c.at, size);
@@ -59,6 +59,39 @@ TEST_CASE("the text view has the tables, and a click on a row selects its node",
   desk.click("diagram.text.v1 stale");
   desk.rest(20);
   CHECK(desk.page.mirror.find("Selected: edge-syd") != std::string::npos);
+}
+
+TEST_CASE("each kind of card of a stored lesson is drawn as a diagram", "[full]") {
+  struct Case {
+    const char* card;
+    const char* text;
+  };
+  const Case c = GENERATE(
+      Case{R"("values", "rows": [{"node": "s1..s3", "text": "in term {term}"}])", "in term 1"},
+      Case{R"("ledger", "entries": [{"record": "crashed", "text": "{node} fell"}])", "s3 fell"},
+      Case{R"("slots", "rows": [{"label": "a", "size": "4", "parts": [{"count": "3", "label": "held"}]}])", "held"},
+      Case{R"("tally", "rows": [{"label": "a", "count": "2", "size": "3", "needed": "2"}])", "2 / 3"},
+      Case{R"("bars", "rows": [{"label": "a", "count": "7", "size": "9"}])", "7"},
+      Case{R"("countdown", "rows": [{"label": "a", "count": "2s", "size": "3s", "text": "soon"}])", "soon"},
+      Case{R"("log", "rows": [{"node": "s1", "list": "log"}])", "no-op"},
+      Case{R"("ring", "rows": [{"node": "map", "list": "hash ring"}])", "h1"},
+      Case{
+          R"("chart", "per": "2s", "entries": [{"record": "crashed", "text": "first"}, {"record": "crashed", "text": "second"}])",
+          "0 second"});
+  INFO(c.card);
+  Desk desk({.reduced_motion = true});
+  REQUIRE(desk.app->open_text(
+      std::string(R"({"version": 1, "until": "3s", "faults": [{"at": "1900ms", "do": "crash", "node": "s3"}],
+      "nodes": [{"name": "s1..s3", "role": "raft.server"}, {"name": "h1..h2", "role": "shard.server"},
+                {"name": "map", "role": "shard.balancer", "config": {"shards": "h1..h2", "scheme": "ring", "virtual_nodes": 2}}],
+      "lesson": {"steps": [{"text": "Look.", "at": "1905ms", "picture": {"cards": [{"title": "T", "kind": )") +
+          c.card + "}]}}]}}",
+      "cards.json"));
+  desk.app->learn("go.0", {});
+  desk.arrive();
+  desk.rest(30);
+  CHECK(desk.has_widget("diagram.text.T"));
+  CHECK(desk.has_widget(std::string("diagram.text.") + c.text));
 }
 
 }  // namespace netsplit::table_test

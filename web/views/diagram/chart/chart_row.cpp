@@ -171,8 +171,9 @@ class RowPainter {
     const std::string most = amount_words(greatest.value_or(0), unit);
     const std::string name = label_of(spec, {});
     const std::string sentence = spec.form == Form::limit ? trf("{}: the dashed line, at {}.", name, value)
-                                 : is_rate(spec) ? trf("{}: {} a second now, and {} at most.", name, value, most)
-                                                 : trf("{}: {} now, and {} at most.", name, value, most);
+                                 : is_rate(spec) && line.shown.series->rate_seconds == 1
+                                     ? trf("{}: {} a second now, and {} at most.", name, value, most)
+                                     : trf("{}: {} now, and {} at most.", name, value, most);
     ends_.push_back({points.back().y, label_of(spec, value), label_type(spec, row_, line.shown.colour)});
     canvas_.explain(canvas_.box_of(points.back(), ends_.back().words, ends_.back().type).grown(6), sentence);
     canvas_.say(sentence);
@@ -190,8 +191,9 @@ class RowPainter {
       const std::string value = amount_words(*sample.value, unit_of(*line.shown.series));
       const std::string when = short_duration(sample.at);
       canvas_.explain(box_around({x, y_of(*sample.value)}, {kPitch, 14}),
-                      is_rate(line.shown.series->spec) ? trf("{}: {} a second at {}.", name, value, when)
-                                                       : trf("{}: {} at {}.", name, value, when));
+                      is_rate(line.shown.series->spec) && line.shown.series->rate_seconds == 1
+                          ? trf("{}: {} a second at {}.", name, value, when)
+                          : trf("{}: {} at {}.", name, value, when));
     }
   }
 

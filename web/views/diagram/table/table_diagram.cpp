@@ -211,11 +211,13 @@ class TableDiagram final : public Primitive {
   void paint(const Moment& moment, Canvas& canvas) const override {
     const Table table = table_at(moment);
     Painter(table, canvas).paint();
-    canvas.say(table_in_words(table));
+    if (!choice_.is_card) canvas.say(table_in_words(table));  // The picture has words for all of its cards.
   }
 
  private:
   Table table_at(const Moment& moment) const {
+    const std::vector<lesson::ShownCard>& cards = moment.live.shown().cards;
+    if (choice_.is_card) return choice_.index < cards.size() ? table_of(cards[choice_.index]) : Table{};
     std::vector<Table> all = tables_at(moment.timeline);
     return choice_.index < all.size() ? std::move(all[choice_.index]) : Table{};
   }
