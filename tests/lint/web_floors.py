@@ -53,3 +53,14 @@ def check_web_floors(all_files: list[str]) -> Iterator[str]:
         for other_folder, place in sorted(included.items()):
             if back := route(graph, other_folder, folder):
                 yield f"{place}: folders include each other: {' -> '.join([folder, *back])}"
+
+
+def check_canvas(all_files: list[str]) -> Iterator[str]:
+    """In the pictures of a run only Canvas draws, so that each has words and is tested for overlaps."""
+    pictures = ("web/views/diagram/", "web/views/scene/paint/", "web/views/scene/lesson/")
+    for name in all_files:
+        if not name.startswith(pictures) or name.startswith("web/views/diagram/canvas."):
+            continue
+        for number, line in enumerate((ROOT / name).read_text(encoding="utf-8").splitlines(), 1):
+            if "DrawList" in line:
+                yield f"{name}:{number}: draws on ImGui's list; expected a call of diagram::Canvas"

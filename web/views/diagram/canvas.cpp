@@ -5,6 +5,7 @@
 #include <cmath>
 #include <numbers>
 
+#include "web/base/render/painter.h"
 #include "web/base/widgets/widgets.h"
 
 namespace netsplit::diagram {
@@ -59,6 +60,8 @@ void Canvas::finish_path(const Paint& paint) {
 
 void Canvas::box(const Box& box, const Paint& paint) {
   if (!(box.size().x > 0 && box.size().y > 0)) return;
+  // Plain rectangles may be thousands, and need no smooth edges.
+  if (paint.corner == 0 && !paint.line) return list_.AddRectFilled(vec(box.min), vec(box.max), paint.fill);
   list_.PathRect(vec(box.min), vec(box.max), std::min(paint.corner, std::min(box.size().x, box.size().y) / 2));
   finish_path(paint);
 }
@@ -129,6 +132,8 @@ void Canvas::icon(Point centre, float size, ImU32 colour, const char* icon) {
                 icon);
 }
 
+void Canvas::marks(netsplit::Painter& painter) { painter.queue(list_); }
+
 void Canvas::clip(const Box& box) { list_.PushClipRect(vec(box.min), vec(box.max), true); }
 void Canvas::unclip() { list_.PopClipRect(); }
 
@@ -167,6 +172,9 @@ Box Canvas::text(Point at, std::string_view text, const Type& type) {
   if (text.empty()) return box;
   ImFont* font = font_of(type);
   const ImVec2 corner{theme_.snap(box.min.x), theme_.snap(at.y - font->FontSize * font->Scale / 2)};
+  if (has_words_ && type.outlined)
+    for (const Point off : {Point{-1, 0}, Point{1, 0}, Point{0, -1}, Point{0, 1}})
+      draw_text(list_, font, vec(point_of(corner) + off), faded(colours().background, 0.85f), text);
   if (has_words_) draw_text(list_, font, corner, type.colour ? type.colour : colours().text, text);
   if (!moving_) meaning_.texts.push_back({box, std::string(text)});
   return box;

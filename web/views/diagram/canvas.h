@@ -11,6 +11,10 @@
 #include "web/base/geometry.h"
 #include "web/base/widgets/theme.h"
 
+namespace netsplit {
+class Painter;
+}
+
 namespace netsplit::diagram {
 
 /// Of a box, a circle or a polygon. A colour of 0 is not drawn.
@@ -35,6 +39,7 @@ struct Type {
   int size = 14;     ///< 12, 14 or 17.
   bool bold = false;
   Align align = Align::left;
+  bool outlined = false;  ///< In the colour of the background, so that it can be read over lines.
 };
 
 /// What a frame of the diagrams means, apart from its pixels: for pointing, the keyboard, screen readers and tests.
@@ -93,6 +98,8 @@ class Canvas {
   void cross(Point centre, float radius, const Stroke& stroke);
   /// One of icons.h.
   void icon(Point centre, float size, ImU32 colour, const char* icon);
+  /// The lines, discs and arrows of a network, which may be thousands. They must stay as they are until the frame is rendered.
+  void marks(netsplit::Painter& painter);
   /// Until `unclip`, nothing is drawn outside the box.
   void clip(const Box& box);
   void unclip();

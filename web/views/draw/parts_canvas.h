@@ -128,7 +128,7 @@ class PartsCanvas final : public PartsPicture {
   // parts_chain.cpp
   std::size_t line_between(NodeId a, NodeId b) const;
   bool is_on_chain(const ChainMark& chain, std::size_t line) const;
-  void paint_chain(const PanelContext& context, const ChainMark& chain, const Box& pane,
+  void paint_chain(const PanelContext& context, diagram::Canvas& canvas, const ChainMark& chain,
                    std::vector<Box>& covered) const;
 
   Drawing& drawing_;

@@ -20,7 +20,7 @@ bool PartsCanvas::is_on_chain(const ChainMark& chain, std::size_t line) const {
                      [&](const auto& call) { return line_between(call.first, call.second) == line; });
 }
 
-void PartsCanvas::paint_chain(const PanelContext& context, const ChainMark& chain, const Box& pane,
+void PartsCanvas::paint_chain(const PanelContext& context, diagram::Canvas& canvas, const ChainMark& chain,
                               std::vector<Box>& covered) const {
   constexpr float kAroundBox = 4;
   constexpr float kFrameCorner = 12;
@@ -32,18 +32,19 @@ void PartsCanvas::paint_chain(const PanelContext& context, const ChainMark& chai
     return Box{middle, middle}.grown(kChainBandWidth / 2 + 2);
   };
   for (auto tag = chain.tags.rbegin(); tag != chain.tags.rend(); ++tag) {
-    paint_chain_frame(context.ui.theme, tag->is, anchor_of(*tag), kFrameCorner);
+    paint_chain_frame(context.ui.theme, canvas, tag->is, anchor_of(*tag), kFrameCorner);
     covered.push_back(anchor_of(*tag));
   }
   for (const NodeId node : chain.alike)
-    paint_chain_frame(context.ui.theme, chain.tags.front().is, frame_of(node), kFrameCorner);
+    paint_chain_frame(context.ui.theme, canvas, chain.tags.front().is, frame_of(node), kFrameCorner);
   for (std::size_t line = 0; line < routes_.size(); ++line)
     if (is_on_chain(chain, line)) keep_chain_line_clear(line_on_screen(line), covered);
   // The nodes of one box may have equal tags.
   std::set<std::pair<std::size_t, std::string>> written;
   for (const ChainMark::Tag& tag : chain.tags_at(context.world().now()))
-    if (anchor_of(tag).overlaps(pane) && written.emplace(graph_.box_of_node[index_of(tag.node)], tag.text).second)
-      paint_chain_tag(context.ui, tag, anchor_of(tag), kFrameCorner, pane, covered);
+    if (anchor_of(tag).overlaps(canvas.room()) &&
+        written.emplace(graph_.box_of_node[index_of(tag.node)], tag.text).second)
+      paint_chain_tag(context.ui, canvas, tag, anchor_of(tag), kFrameCorner, covered);
 }
 
 }  // namespace netsplit

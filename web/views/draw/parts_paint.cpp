@@ -63,7 +63,7 @@ void PartsCanvas::paint(const PanelContext& context, const ChainMark* chain, con
   for (std::size_t i = 0; i < graph_.boxes.size(); ++i) paint_box(context, canvas, i);
   paint_assumed(context, canvas);
   dim_unused_boxes(context);
-  if (chain) paint_chain(context, *chain, pane, taken_);
+  if (chain) paint_chain(context, canvas, *chain, taken_);
   for (const Box& box : taken_) canvas.reserve(box);
   // What matters most gets its place first.
   for (std::size_t i = 0; i < graph_.lines.size(); ++i)

@@ -162,6 +162,8 @@ void paint_miniatures(std::span<PlacedMiniature> placed, const Ui& ui, Painter& 
   painter.lines.clear();
   painter.packets.clear();
   painter.nodes.clear();
+  diagram::Meaning unused;
+  diagram::Canvas canvas(list, ui.theme, {}, unused);
   std::vector<std::unique_ptr<MiniatureParts>> drawn(placed.size());
   const auto draw_each = [&](const auto& draw) {
     for (std::size_t i = 0; i < placed.size(); ++i) {
@@ -190,16 +192,16 @@ void paint_miniatures(std::span<PlacedMiniature> placed, const Ui& ui, Painter& 
       drawn[i]->picture.lesson = &mini.live_;
       leave_out_hidden(*mini.picture_, mini.live_, drawn[i]->frame);
     }
-    paint_areas(drawn[i]->picture, list);
-    paint_area_names(drawn[i]->picture, list);
+    paint_areas(drawn[i]->picture, canvas);
+    paint_area_names(drawn[i]->picture, canvas);
     add_marks(drawn[i]->picture, painter);
   });
-  painter.queue(list);
+  canvas.marks(painter);
   draw_each([&](std::size_t i) {
     // A cut's line is unbounded, so clip it to the picture.
-    list.PushClipRect(px(placed[i].pane.min), px(placed[i].pane.max), true);
-    paint_details(drawn[i]->picture, list);
-    paint_cuts(drawn[i]->picture, list);
+    canvas.clip(placed[i].pane);
+    paint_details(drawn[i]->picture, canvas);
+    paint_cuts(drawn[i]->picture, canvas);
   });
 }
 

@@ -68,29 +68,27 @@ Gestures::Action Gestures::read(const Frame& frame, bool inside, double real_sec
   return {};
 }
 
-void paint_stroke(const Picture& p, const Segment& stroke, ImDrawList& list) {
+void paint_stroke(const Picture& p, const Segment& stroke, diagram::Canvas& canvas) {
   const ImU32 colour = p.theme().tone(Tone::bad);
   const Point direction = unit(stroke.b - stroke.a);
   // The cut extends in both directions, because only the side that a node is on matters.
-  paint_dashed(list, stroke.a - direction * 3000, stroke.a, faded(colour, 0.4f), 1.5f, 6);
-  paint_dashed(list, stroke.b, stroke.b + direction * 3000, faded(colour, 0.4f), 1.5f, 6);
-  list.AddLine(px(stroke.a), px(stroke.b), colour, 2.5f);
-  list.AddCircleFilled(px(stroke.a), 4, colour);
-  list.AddCircleFilled(px(stroke.b), 4, colour);
+  canvas.line(stroke.a, stroke.a - direction * 3000, {faded(colour, 0.4f), 1.5f, true});
+  canvas.line(stroke.b, stroke.b + direction * 3000, {faded(colour, 0.4f), 1.5f, true});
+  canvas.line(stroke.a, stroke.b, {colour, 2.5f});
+  for (const Point end : {stroke.a, stroke.b}) canvas.circle(end, 4, {colour});
   std::size_t left = 0;
   std::size_t right = 0;
   for (const Station& s : p.frame.stations) {
     if (!s.seen()) continue;
     const bool on_the_left = is_left_of(stroke, s.centre);
     ++(on_the_left ? left : right);
-    list.AddCircle(px(s.centre), s.radius + 6, on_the_left ? colour : p.colours().accent, 0, 2);
+    canvas.circle(s.centre, s.radius + 6, {0, on_the_left ? colour : p.colours().accent, 2});
   }
   const std::string text =
       left == 0 || right == 0 ? std::string(tr("Draw the line between nodes")) : fmt::format("{} | {}", left, right);
-  const float width = text_width(p.fonts().semibold12, text);
-  const Point at = stroke.b + Point{14, -26};
-  list.AddRectFilled({at.x - 8, at.y - 4}, {at.x + width + 8, at.y + 18}, p.colours().raised, Theme::kCorner);
-  draw_text(list, p.fonts().semibold12, px(at), p.colours().text, text);
+  const Point at = stroke.b + Point{14, -19};
+  canvas.box(canvas.box_of(at, text, {0, 12, true}).grown(6), {p.colours().raised});
+  canvas.text(at, text, {0, 12, true});
 }
 
 }  // namespace netsplit

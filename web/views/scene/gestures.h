@@ -54,6 +54,6 @@ class Gestures {
 };
 
 /// The cut being drawn, and how it parts the nodes.
-void paint_stroke(const Picture& picture, const Segment& stroke, ImDrawList& list);
+void paint_stroke(const Picture& picture, const Segment& stroke, diagram::Canvas& canvas);
 
 }  // namespace netsplit

@@ -161,33 +161,32 @@ void Stage::Scene::go_along(const StageContext& context) {
 }
 
 void Stage::Scene::paint(const StageContext& context) {
-  ImDrawList& list = *ImGui::GetWindowDrawList();
+  network = {};
+  diagram::Canvas canvas(*ImGui::GetWindowDrawList(), context.ui.theme, pane, network);
   const Picture picture{context, layout,  camera, frame,   standings, traffic,   load,
                         follow,  hovered, pane,   buttons, &legend,   &captions, context.picture ? &lesson : nullptr};
-  paint_areas(picture, list);
+  paint_areas(picture, canvas);
   fill_painter(picture, painter);
-  painter.queue(list);
-  paint_details(picture, list);
-  paint_walk(picture, walk, list);
-  paint_follow(picture, list);
-  paint_cuts(picture, list);
-  paint_area_names(picture, list);
-  if (context.chain) paint_chain_frames(picture);
-  taken = paint_names(picture, painter, list);
-  if (context.chain) paint_chain_tags(picture, taken);
-  if (context.picture) paint_annotations(picture, taken, list);
-  paint_reasons(picture, taken, list);
+  canvas.marks(painter);
+  paint_details(picture, canvas);
+  paint_walk(picture, walk, canvas);
+  paint_follow(picture, canvas);
+  paint_cuts(picture, canvas);
+  paint_area_names(picture, canvas);
+  if (context.chain) paint_chain_frames(picture, canvas);
+  taken = paint_names(picture, painter, canvas);
+  if (context.chain) paint_chain_tags(picture, canvas, taken);
+  if (context.picture) paint_annotations(picture, taken, canvas);
+  paint_reasons(picture, taken, canvas);
   const bool telling = follow.on() && !context.bare;
   if (telling)
-    end_follow = paint_story(picture, list);
+    end_follow = paint_story(picture, canvas);
   else
-    paint_legend(picture, list);
-  if (gestures.stroke()) paint_stroke(picture, *gestures.stroke(), list);
-  if (frame.stations.empty()) {
-    const std::string_view text = tr("This scenario has no nodes yet.");
-    const float width = text_width(picture.fonts().regular14, text);
-    draw_text(list, picture.fonts().regular14, px(pane.centre() - Point{width / 2, 8}), picture.colours().muted, text);
-  }
+    paint_legend(picture, canvas);
+  if (gestures.stroke()) paint_stroke(picture, *gestures.stroke(), canvas);
+  if (frame.stations.empty())
+    canvas.text_in(pane, tr("This scenario has no nodes yet."),
+                   {picture.colours().muted, 14, false, diagram::Type::Align::centre});
   const bool at_rest = hovered.kind == Pick::Kind::packet || context.real_seconds - hovered_since > kTipDelay;
   waits_for_tip = hovered.kind != Pick::Kind::nothing && !at_rest;
   // The selected node needs no tooltip, because the inspector shows more.
@@ -286,6 +285,7 @@ bool Stage::is_replaying() const {
 bool Stage::shows_diagrams() const { return scene_->board.is_shown(); }
 const DiagramInput& Stage::diagram_input() const { return scene_->diagram_input; }
 
+const diagram::Meaning& Stage::meaning() const { return shows_diagrams() ? scene_->board.meaning() : scene_->network; }
 std::span<const Box> Stage::taken() const { return scene_->taken; }
 
 ImVec2 Stage::node_position(NodeId node) const {

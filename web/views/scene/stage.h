@@ -12,6 +12,10 @@
 
 namespace netsplit {
 
+namespace diagram {
+struct Meaning;
+}
+
 /// The picture of the system: its nodes where they stand, the messages on their way, and the faults. What the user does
 /// to it comes out as commands; camera, hover and menus live in here and never reach core.
 class Stage {
@@ -58,6 +62,8 @@ class Stage {
   std::span<const NamedHue> hues() const;
   /// Where a node was drawn last, in pixels of the window's coordinates.
   ImVec2 node_position(NodeId node) const;
+  /// What the diagrams, or else the network, drew last.
+  const diagram::Meaning& meaning() const;
   /// What was drawn last that must not be covered: nodes, their names and the tools.
   std::span<const Box> taken() const;
 

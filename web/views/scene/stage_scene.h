@@ -33,6 +33,7 @@ struct Stage::Scene {
   Box badge;
   std::vector<Box> taken;
   Painter painter;
+  diagram::Meaning network;
   LegendMemory legend;
   Standings standings;
   Captions captions;

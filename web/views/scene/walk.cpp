@@ -95,11 +95,11 @@ std::optional<NodeId> Walk::step(const StageContext& context, const Frame& frame
   return opens;
 }
 
-void paint_walk(const Picture& p, const Walk& walk, ImDrawList& list) {
+void paint_walk(const Picture& p, const Walk& walk, diagram::Canvas& canvas) {
   if (!walk.at() || index_of(*walk.at()) >= p.frame.stations.size()) return;
   const Station& s = p.frame.stations[index_of(*walk.at())];
-  list.AddCircle(px(s.centre), s.radius + 10, p.colours().background, 0, 5);
-  list.AddCircle(px(s.centre), s.radius + 10, p.colours().text, 0, 2.2f);
+  canvas.circle(s.centre, s.radius + 10, {0, p.colours().background, 5});
+  canvas.circle(s.centre, s.radius + 10, {0, p.colours().text, 2.2f});
 }
 
 }  // namespace netsplit

@@ -27,6 +27,6 @@ class Walk {
 };
 
 /// A ring around the node that the keyboard points at, apart from that of the selection.
-void paint_walk(const Picture& picture, const Walk& walk, ImDrawList& list);
+void paint_walk(const Picture& picture, const Walk& walk, diagram::Canvas& canvas);
 
 }  // namespace netsplit

@@ -40,6 +40,11 @@ class StageFaults {
         if (texts[i].box.grown(-0.01f).overlaps(texts[j].box))
           faults += texts[i].name + " overlaps " + texts[j].name + "; ";
     }
+    const auto& written = stage_.stage->meaning().texts;
+    for (std::size_t i = 0; i < written.size(); ++i)
+      for (std::size_t j = 0; j < i; ++j)
+        if (written[i].box.grown(-0.5f).overlaps(written[j].box.grown(-0.5f)))
+          faults += "the text " + written[i].words + " overlaps " + written[j].words + "; ";
     return faults;
   }
 

@@ -23,32 +23,31 @@ std::int64_t waiting_at(const Picture& p, NodeId node) {
   return static_cast<std::int64_t>(p.traffic.piles.of(node).size() + p.world().waiting(node));
 }
 
-ImFont* pill_font(const Picture& p) {
-  if (!p.lesson) return p.fonts().regular12;
-  return p.frame.disc >= 18 && p.pane.size().x >= 500 ? p.fonts().semibold14 : p.fonts().semibold12;
+diagram::Type pill_type(const Picture& p) {
+  const bool is_large = p.lesson && p.frame.disc >= 18 && p.pane.size().x >= 500;
+  return {0, is_large ? 14 : 12, p.lesson != nullptr, diagram::Type::Align::centre};
 }
 
-Point pill_size(const Picture& p, std::string_view text) {
-  const ImFont* font = pill_font(p);
-  return {std::ceil(text_width(font, text)) + 12, std::ceil(font->FontSize * font->Scale) + 4};
+Point pill_size(const Picture& p, const diagram::Canvas& canvas, std::string_view text) {
+  return {std::ceil(canvas.width_of(text, pill_type(p))) + 12,
+          static_cast<float>(pill_type(p).size) + (p.lesson ? 7.0f : 4.0f)};
 }
 
-void paint_pill(const Picture& p, ImDrawList& list, Point min, const lesson::ShownText& text, float corner,
+void paint_pill(const Picture& p, diagram::Canvas& canvas, Point min, const lesson::ShownText& text, float corner,
                 const std::string& id) {
   min = {std::round(min.x), std::round(min.y)};
-  const Box box{min, min + pill_size(p, text.text)};
-  paint_toned_box(p.theme(), list, box, text.tone, corner);
-  draw_text(list, pill_font(p), px(min + Point{6, 2}), p.colours().text, text.text);
+  const Box box{min, min + pill_size(p, canvas, text.text)};
+  paint_toned_box(canvas, box, text.tone, corner);
+  canvas.text(box.centre(), text.text, pill_type(p));
   p.context.ui.log.add(id + text.text, px(box.min), px(box.max));
 }
 
-void paint_timer(const Picture& p, ImDrawList& list, NodeId node, float left) {
+void paint_timer(const Picture& p, diagram::Canvas& canvas, NodeId node, float left) {
   const Station& station = p.frame.stations[index_of(node)];
   const float width = std::clamp(station.radius * 0.16f, 2.5f, 5.0f);
   const float radius = station.radius + width + 1;
-  list.AddCircle(px(station.centre), radius, faded(p.colours().muted, 0.2f), 48, width);
-  list.PathArcTo(px(station.centre), radius, -kPi / 2, -kPi / 2 + 2 * kPi * left, 48);
-  list.PathStroke(p.theme().tone(Tone::waiting), 0, width);
+  canvas.circle(station.centre, radius, {0, faded(p.colours().muted, 0.2f), width});
+  canvas.arc(station.centre, radius, left, {canvas.tone(Tone::waiting), width});
   p.context.ui.log.add("stage.timer." + p.world().host(node).name, px(station.centre),
                        px(station.centre + Point{left * radius, 1}));
 }
@@ -74,30 +73,30 @@ Box callout_place(const Picture& p, const Station& station, Point size, std::spa
   return best;
 }
 
-Box paint_callout(const Picture& p, ImDrawList& list, NodeId node, std::span<const Box> taken) {
+Box paint_callout(const Picture& p, diagram::Canvas& canvas, NodeId node, std::span<const Box> taken) {
   const lesson::ShownText& sentence = p.lesson->of(node).callout;
   const Station& station = p.frame.stations[index_of(node)];
   const bool small = p.pane.size().x < 500 || p.pane.size().y < 240;
-  ImFont* font = small ? p.fonts().regular12 : p.fonts().regular14;
+  const diagram::Type type{0, small ? 12 : 14};
+  const float pitch = small ? 16 : 20;
   const Point padding = small ? Point{5, 2} : Point{10, 7};
-  float width = 0;
-  for (const std::string_view line : wrapped_lines(font, small ? 170.0f : 220.0f, sentence.text))
-    width = std::max(width, text_width(font, line) + 2);
-  const Box box = callout_place(
-      p, station, Point{width, draw_wrapped(nullptr, font, {}, width, 0, sentence.text)} + padding * 2, taken);
+  const std::vector<std::string_view> lines = canvas.lines_of(sentence.text, small ? 170.0f : 220.0f, type);
+  Point size{0, pitch * static_cast<float>(lines.size())};
+  for (const std::string_view line : lines) size.x = std::max(size.x, canvas.width_of(line, type) + 2);
+  const Box box = callout_place(p, station, size + padding * 2, taken);
   const Tone tone = sentence.tone == Tone::plain ? Tone::active : sentence.tone;
   const Point edge{std::clamp(station.centre.x, box.min.x, box.max.x),
                    std::clamp(station.centre.y, box.min.y, box.max.y)};
-  list.AddLine(px(station.centre + unit(edge - station.centre) * (station.radius + 2)), px(edge), p.theme().tone(tone),
-               2);
-  paint_toned_box(p.theme(), list, box, tone, Theme::kCorner);
-  draw_wrapped(&list, font, px(box.min + padding), width, p.colours().text, sentence.text);
+  canvas.line(station.centre + unit(edge - station.centre) * (station.radius + 2), edge, {canvas.tone(tone), 2});
+  paint_toned_box(canvas, box, tone, Theme::kCorner);
+  for (std::size_t i = 0; i < lines.size(); ++i)
+    canvas.text(box.min + padding + Point{0, pitch * (static_cast<float>(i) + 0.5f)}, lines[i], type);
   p.context.ui.log.add("stage.callout." + p.world().host(node).name, px(box.min), px(box.max));
   return box;
 }
 
 /// The content travels beside its arrow, on the side where it covers less. Older messages get the room first.
-void paint_contents(const Picture& p, ImDrawList& list, std::vector<Box>& taken) {
+void paint_contents(const Picture& p, diagram::Canvas& canvas, std::vector<Box>& taken) {
   constexpr std::size_t kMostPills = 10;
   std::vector<Box> pills;
   for (const FlightView& flight : p.frame.flights) {
@@ -105,7 +104,7 @@ void paint_contents(const Picture& p, ImDrawList& list, std::vector<Box>& taken)
     if (content.text.empty() || p.dims(flight.packet.from) || p.dims(flight.packet.to) || pills.size() == kMostPills)
       continue;
     if (content.tone == Tone::plain) content.tone = Tone::active;
-    const Point size = pill_size(p, content.text);
+    const Point size = pill_size(p, canvas, content.text);
     const Point way = unit(flight.curve.d - flight.curve.a);
     const Point aside{-way.y * (size.x / 2 + 8), way.x * (size.y / 2 + 8)};
     const float clear = std::min(0.5f, (std::abs(way.x) * size.x + std::abs(way.y) * size.y) / 2 /
@@ -117,7 +116,7 @@ void paint_contents(const Picture& p, ImDrawList& list, std::vector<Box>& taken)
     const Box& box = cost(left) + 60 < cost(right) ? left : right;
     if (covered_area(box, pills) > 0) continue;
     pills.push_back(box);
-    paint_pill(p, list, box.min, content, size.y / 2, "stage.message.");
+    paint_pill(p, canvas, box.min, content, size.y / 2, "stage.message.");
   }
   taken.insert(taken.end(), pills.begin(), pills.end());
 }
@@ -139,12 +138,10 @@ Box box_within(const Box& pane, Point centre, Point size) {
   return {min, min + size};
 }
 
-void paint_toned_box(const Theme& theme, ImDrawList& list, const Box& box, Tone tone, float corner) {
+void paint_toned_box(diagram::Canvas& canvas, const Box& box, Tone tone, float corner) {
   const bool plain = tone == Tone::plain;
-  list.AddRectFilled(px(box.min), px(box.max), mixed(theme.colours.raised, theme.tone(tone), plain ? 0 : 0.22f),
-                     corner);
-  list.AddRect(px(box.min), px(box.max), plain ? theme.colours.faint : theme.tone(tone), corner, 0,
-               tone == Tone::bad ? 2.0f : 1.0f);
+  canvas.box(box, {mixed(canvas.colours().raised, canvas.tone(tone), plain ? 0 : 0.22f),
+                   plain ? canvas.colours().faint : canvas.tone(tone), tone == Tone::bad ? 2.0f : 1.0f, false, corner});
 }
 
 void leave_out_hidden(const LessonPicture& picture, const LivePicture& live, Frame& frame) {
@@ -173,25 +170,25 @@ std::vector<lesson::ShownText> captions_of(const Picture& p, NodeId node) {
   return all;
 }
 
-Point size_of_captions(const Picture& p, std::span<const lesson::ShownText> captions) {
+Point size_of_captions(const Picture& p, const diagram::Canvas& canvas, std::span<const lesson::ShownText> captions) {
   Point size;
   for (const lesson::ShownText& caption : captions) {
-    const Point pill = pill_size(p, caption.text);
+    const Point pill = pill_size(p, canvas, caption.text);
     size = {std::max(size.x, pill.x), size.y + pill.y + 3};
   }
   return size;
 }
 
-void paint_captions(const Picture& p, ImDrawList& list, NodeId node, std::span<const lesson::ShownText> captions,
+void paint_captions(const Picture& p, diagram::Canvas& canvas, NodeId node, std::span<const lesson::ShownText> captions,
                     Point top) {
   for (const lesson::ShownText& caption : captions) {
-    const Point size = pill_size(p, caption.text);
-    paint_pill(p, list, top + Point{-size.x / 2, 3}, caption, 4, "stage.value." + p.world().host(node).name + '.');
+    const Point size = pill_size(p, canvas, caption.text);
+    paint_pill(p, canvas, top + Point{-size.x / 2, 3}, caption, 4, "stage.value." + p.world().host(node).name + '.');
     top.y += size.y + 3;
   }
 }
 
-void paint_piles(const Picture& p, ImDrawList& list, std::vector<Box>& taken) {
+void paint_piles(const Picture& p, diagram::Canvas& canvas, std::vector<Box>& taken) {
   constexpr std::int64_t kColumns = 5;
   constexpr float kCountHeight = 16;
   const ImU32 ink = p.theme().tone(Tone::waiting);
@@ -209,28 +206,29 @@ void paint_piles(const Picture& p, ImDrawList& list, std::vector<Box>& taken) {
       const std::int64_t row = i / kColumns;
       const Point min = foot + Point{static_cast<float>(i % kColumns), -static_cast<float>(row + 1)} * pitch;
       const Box item{min, min + Point{pitch - 1, pitch - 1}};
-      list.AddRectFilled(px(item.min), px(item.max), ink);
+      canvas.box(item, {.fill = ink, .corner = 0});
       pile = pile.joined(item);
     }
     if (count > kColumns && station.radius >= 11) {
       const std::string number = format_count(static_cast<std::uint64_t>(count));
       pile.min.y -= kCountHeight;
-      pile.max.x = std::max(pile.max.x, pile.min.x + text_width(p.fonts().semibold12, number));
-      draw_text(list, p.fonts().semibold12, px(pile.min), ink, number);
+      pile = pile.joined(canvas.text(pile.min + Point{0, kCountHeight / 2}, number, {ink, 12, true}));
     }
     taken.push_back(pile);
     p.context.ui.log.add("stage.queue." + p.world().host(node_id(n)).name, px(pile.min), px(pile.max));
   }
 }
 
-void paint_annotations(const Picture& p, std::vector<Box>& taken, ImDrawList& list) {
+void paint_annotations(const Picture& p, std::vector<Box>& taken, diagram::Canvas& canvas) {
   if (!p.lesson) return;
   for (const auto& [id, node] : p.lesson->shown().nodes) {
     if (!p.frame.stations[index_of(id)].seen()) continue;
-    if (node.timer && !p.dims(id)) paint_timer(p, list, id, static_cast<float>(*node.timer));
-    if (!node.callout.text.empty()) taken.push_back(paint_callout(p, list, id, taken));
+    if (node.timer && !p.dims(id)) paint_timer(p, canvas, id, static_cast<float>(*node.timer));
+    if (!node.callout.text.empty()) taken.push_back(paint_callout(p, canvas, id, taken));
   }
-  paint_contents(p, list, taken);
+  canvas.begin_moving();
+  paint_contents(p, canvas, taken);
+  canvas.end_moving();
 }
 
 }  // namespace netsplit

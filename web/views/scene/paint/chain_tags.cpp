@@ -34,37 +34,15 @@ Point nearest_in(const Box& box, Point to) {
   return {std::clamp(to.x, box.min.x, box.max.x), std::clamp(to.y, box.min.y, box.max.y)};
 }
 
-/// Dashes the closed path that the list has begun, and ends it.
-void stroke_path_dashed(ImDrawList& list, ImU32 ink, float width) {
-  constexpr float kDash = 6;
-  const std::vector<ImVec2> path(list._Path.begin(), list._Path.end());
-  list.PathClear();
-  float done = 0;
-  for (std::size_t i = 0; i < path.size(); ++i) {
-    const Point from = point(path[i]);
-    const Point to = point(path[(i + 1) % path.size()]);
-    const float far = distance(from, to);
-    for (float at = -std::fmod(done, 2 * kDash); at < far; at += 2 * kDash)
-      if (at + kDash > 0)
-        list.AddLine(px(from + unit(to - from) * std::max(at, 0.0f)),
-                     px(from + unit(to - from) * std::min(at + kDash, far)), ink, width);
-    done += far;
-  }
-}
-
 }  // namespace
 
 ImU32 chain_ink(const Theme& theme, const ChainMark& mark) { return tag_ink(theme, mark.tags.front().is); }
 
 ImU32 chain_band_ink(const Theme& theme, const ChainMark& mark) { return faded(chain_ink(theme, mark), 0.22f); }
 
-void paint_chain_frame(const Theme& theme, TagIs is, const Box& box, float corner) {
-  ImDrawList& list = *ImGui::GetWindowDrawList();
-  list.PathRect(px(box.min), px(box.max), corner);
-  if (is == TagIs::suspect)
-    stroke_path_dashed(list, tag_ink(theme, is), 3);
-  else
-    list.PathStroke(tag_ink(theme, is), ImDrawFlags_Closed, is == TagIs::cause ? 4.0f : 1.5f);
+void paint_chain_frame(const Theme& theme, diagram::Canvas& canvas, TagIs is, const Box& box, float corner) {
+  const float width = is == TagIs::cause ? 4.0f : is == TagIs::suspect ? 3.0f : 1.5f;
+  canvas.box(box, {0, tag_ink(theme, is), width, is == TagIs::suspect, corner});
 }
 
 void keep_chain_line_clear(const Curve& line, std::vector<Box>& taken) {
@@ -76,31 +54,30 @@ void keep_chain_line_clear(const Curve& line, std::vector<Box>& taken) {
   }
 }
 
-void paint_chain_tag(const Ui& ui, const ChainMark::Tag& tag, const Box& anchor, float corner, const Box& pane,
+void paint_chain_tag(const Ui& ui, diagram::Canvas& canvas, const ChainMark::Tag& tag, const Box& anchor, float corner,
                      std::vector<Box>& taken) {
   constexpr float kIcon = 26;
-  ImDrawList& list = *ImGui::GetWindowDrawList();
+  const Box& pane = canvas.room();
   const Theme& theme = ui.theme;
   const bool is_large = tag.is != TagIs::then && pane.size().x >= 500;
-  ImFont* font = is_large ? theme.fonts.semibold14 : theme.fonts.semibold12;
-  const Point size{std::ceil(text_width(font, tag.text)) + kIcon + 8, is_large ? 26.0f : 22.0f};
+  const bool is_filled = tag.is == TagIs::cause;
+  const diagram::Type type{is_filled ? theme.colours.background : theme.colours.text, is_large ? 14 : 12, true};
+  const Point size{std::ceil(canvas.width_of(tag.text, type)) + kIcon + 8, is_large ? 26.0f : 22.0f};
   const Box box = tag_place(anchor, size, pane, taken);
   const ImU32 ink = tag_ink(theme, tag.is);
   const float radius = std::min({corner, anchor.size().x / 2, anchor.size().y / 2}) - 1;
   const Point inside = nearest_in(anchor.grown(-radius), box.centre());
   const Point foot = inside + unit(nearest_in(box, inside) - inside) * radius;
   const Point head = nearest_in(box, foot);
-  list.AddLine(px(foot), px(head), ink, 2);
+  canvas.line(foot, head, {ink, 2});
   taken.push_back(Box{foot, foot}.joined({head, head}).grown(1));
-  const bool is_filled = tag.is == TagIs::cause;
   if (is_filled)
-    list.AddRectFilled(px(box.min), px(box.max), ink, Theme::kCorner);
+    canvas.box(box, {ink});
   else
-    paint_toned_box(theme, list, box, Tone::waiting, Theme::kCorner);
-  const ImU32 text_ink = is_filled ? theme.colours.background : theme.colours.text;
+    paint_toned_box(canvas, box, Tone::waiting, Theme::kCorner);
   const char* icon = is_filled ? ICON_TARGET : tag.is == TagIs::suspect ? ICON_CIRCLE_HELP : ICON_CORNER_DOWN_RIGHT;
-  draw_icon(list, theme.fonts.icon16, {box.min.x + kIcon / 2 + 1, box.centre().y}, text_ink, icon);
-  draw_text(list, font, {box.min.x + kIcon, box.centre().y - font->FontSize * font->Scale / 2}, text_ink, tag.text);
+  canvas.icon({box.min.x + kIcon / 2 + 1, box.centre().y}, 16, type.colour, icon);
+  canvas.text({box.min.x + kIcon, box.centre().y}, tag.text, type);
   ui.log.add("chain.tag." + tag.text, px(box.min), px(box.max));
   taken.push_back(box);
 }

@@ -5,6 +5,7 @@
 #include "web/model/nodes/follow.h"
 #include "web/model/nodes/standings.h"
 #include "web/model/nodes/traffic.h"
+#include "web/views/diagram/canvas.h"
 #include "web/views/scene/paint/captions.h"
 #include "web/views/scene/paint/frame.h"
 #include "web/views/scene/paint/legend_memory.h"
@@ -63,9 +64,9 @@ struct NodeLook {
 NodeLook look_of(const Picture& picture, NodeId node);
 
 /// Regions and zones, at the very back.
-void paint_areas(const Picture& picture, ImDrawList& list);
+void paint_areas(const Picture& picture, diagram::Canvas& canvas);
 /// Draws the names of regions and zones, in a corner of each and over the lines that cross it.
-void paint_area_names(const Picture& picture, ImDrawList& list);
+void paint_area_names(const Picture& picture, diagram::Canvas& canvas);
 /// Where the name of each area stands. The box is empty if there is no room for it.
 std::vector<Box> boxes_of_area_names(const Picture& picture);
 float area_corner(const Picture& picture, const LayoutArea& area);
@@ -74,31 +75,29 @@ void add_marks(const Picture& picture, Painter& painter);
 /// The same in place of it.
 void fill_painter(const Picture& picture, Painter& painter);
 /// Glyphs, badges, and proxies.
-void paint_details(const Picture& picture, ImDrawList& list);
+void paint_details(const Picture& picture, diagram::Canvas& canvas);
 /// A proxy of a service mesh, as a square of this size.
-void paint_sidecar(const Picture& picture, ImDrawList& list, Point centre, float size);
+void paint_sidecar(const Picture& picture, diagram::Canvas& canvas, Point centre, float size);
 /// The room around a disc for the ring of its timer. Names stand behind it.
 inline float ring_room(float disc) { return std::clamp(disc * 0.36f, 3.0f, 8.0f); }
 /// Names and what they say; the lines of `under` are interrupted for them. Returns what must not be written over: discs and names.
-std::vector<Box> paint_names(const Picture& picture, Painter& under, ImDrawList& list);
+std::vector<Box> paint_names(const Picture& picture, Painter& under, diagram::Canvas& canvas);
 /// The followed message, over all others; its way so far goes into the painter.
-void paint_follow(const Picture& picture, ImDrawList& list);
+void paint_follow(const Picture& picture, diagram::Canvas& canvas);
 void add_trail(const Picture& picture, Painter& painter);
 /// Where the followed message is, on its way or with a node; nullopt when none is followed.
 std::optional<Point> followed_at(const Frame& frame, const Timeline& timeline, const Follow& follow);
 /// Its story, in a strip at the foot of the pane. Returns where the button is that ends it.
-Box paint_story(const Picture& picture, ImDrawList& list);
+Box paint_story(const Picture& picture, diagram::Canvas& canvas);
 float follow_height(const StageContext& context, float width);
 /// The chain of an explanation: its calls, rings around its nodes, and its tags, which avoid `taken` and add to it.
 /// REQUIRES: the context has a chain.
 void add_chain(const Picture& picture, Painter& painter);
-void paint_chain_frames(const Picture& picture);
-void paint_chain_tags(const Picture& picture, std::vector<Box>& taken);
+void paint_chain_frames(const Picture& picture, diagram::Canvas& canvas);
+void paint_chain_tags(const Picture& picture, diagram::Canvas& canvas, std::vector<Box>& taken);
 /// Why packets were dropped.
-void paint_reasons(const Picture& picture, std::span<const Box> taken, ImDrawList& list);
+void paint_reasons(const Picture& picture, std::span<const Box> taken, diagram::Canvas& canvas);
 /// The lines of the cuts, without their buttons.
-void paint_cuts(const Picture& picture, ImDrawList& list);
-
-void paint_dashed(ImDrawList& list, Point a, Point b, ImU32 colour, float width, float dash);
+void paint_cuts(const Picture& picture, diagram::Canvas& canvas);
 
 }  // namespace netsplit

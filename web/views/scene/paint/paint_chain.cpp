@@ -11,7 +11,6 @@ bool is_on_stage(const Picture& p, NodeId node) {
   return index_of(node) < p.frame.stations.size() && p.frame.stations[index_of(node)].seen();
 }
 
-/// Outside the ring of a node's answers.
 Box chain_ring_of(const Picture& p, NodeId node) {
   const Station& station = p.frame.stations[index_of(node)];
   return Box{station.centre, station.centre}.grown(station.radius + ring_room(station.radius) + 3);
@@ -38,10 +37,10 @@ void add_chain(const Picture& p, Painter& painter) {
   }
 }
 
-void paint_chain_frames(const Picture& p) {
+void paint_chain_frames(const Picture& p, diagram::Canvas& canvas) {
   const ChainMark& mark = *p.context.chain;
   const auto frame = [&](ChainMark::Tag::Is is, const Box& box) {
-    paint_chain_frame(p.theme(), is, box, box.size().x / 2);
+    paint_chain_frame(p.theme(), canvas, is, box, box.size().x / 2);
   };
   for (auto tag = mark.tags.rbegin(); tag != mark.tags.rend(); ++tag)
     if (const auto anchor = anchor_on_stage(p, *tag)) frame(tag->is, *anchor);
@@ -49,13 +48,13 @@ void paint_chain_frames(const Picture& p) {
     if (is_on_stage(p, node)) frame(mark.tags.front().is, chain_ring_of(p, node));
 }
 
-void paint_chain_tags(const Picture& p, std::vector<Box>& taken) {
+void paint_chain_tags(const Picture& p, diagram::Canvas& canvas, std::vector<Box>& taken) {
   for (const auto& [caller, callee] : p.context.chain->calls)
     if (is_on_stage(p, caller) && is_on_stage(p, callee))
       keep_chain_line_clear(p.frame.ways.between(p.layout, caller, callee), taken);
   for (const ChainMark::Tag& tag : p.context.chain->tags_at(p.world().now()))
     if (const auto anchor = anchor_on_stage(p, tag); anchor && anchor->overlaps(p.pane))
-      paint_chain_tag(p.context.ui, tag, *anchor, anchor->size().x / 2, p.pane, taken);
+      paint_chain_tag(p.context.ui, canvas, tag, *anchor, anchor->size().x / 2, taken);
 }
 
 }  // namespace netsplit

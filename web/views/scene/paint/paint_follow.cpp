@@ -16,35 +16,35 @@ constexpr float kLine = 20;
 
 /// A ring with four outward ticks, over a ring in the background colour, so that it is visible anywhere and
 /// recognisable by shape.
-void paint_target(const Picture& p, ImDrawList& list, Point at, float radius, ImU32 colour) {
-  list.AddCircle(px(at), radius, faded(p.colours().background, 0.9f), 0, 5);
+void paint_target(const Picture& p, diagram::Canvas& canvas, Point at, float radius, ImU32 colour) {
+  canvas.circle(at, radius, {0, faded(p.colours().background, 0.9f), 5});
   for (const Point way : {Point{0, -1}, Point{1, 0}, Point{0, 1}, Point{-1, 0}}) {
-    list.AddLine(px(at + way * (radius - 2)), px(at + way * (radius + 7)), p.colours().background, 5);
-    list.AddLine(px(at + way * radius), px(at + way * (radius + 6)), colour, 2);
+    canvas.line(at + way * (radius - 2), at + way * (radius + 7), {p.colours().background, 5});
+    canvas.line(at + way * radius, at + way * (radius + 6), {colour, 2});
   }
-  list.AddCircle(px(at), radius, colour, 0, 2);
+  canvas.circle(at, radius, {0, colour, 2});
 }
 
 /// Paints the message's kind beside it, within the pane.
-void paint_tag(const Picture& p, ImDrawList& list, Point at, float radius, const std::string& text, ImU32 colour) {
+void paint_tag(const Picture& p, diagram::Canvas& canvas, Point at, float radius, const std::string& text,
+               ImU32 colour) {
   constexpr float kHeight = 20;
-  const float width = text_width(p.fonts().semibold12, text) + 14;
+  const float width = canvas.width_of(text, {0, 12, true}) + 14;
   const bool left = at.x + radius + 8 + width > p.pane.max.x - 4;
   Point min = at + Point{left ? -radius - 8 - width : radius + 8, -radius - kHeight + 2};
   min.x = std::max(min.x, p.pane.min.x + 4);
   min.y = std::max(min.y, p.pane.min.y + 4);
-  list.AddRectFilled(px(min), px(min + Point{width, kHeight}), faded(p.colours().raised, 0.95f), 10);
-  list.AddRect(px(min), px(min + Point{width, kHeight}), colour, 10);
-  draw_text(list, p.fonts().semibold12, px(min + Point{7, 2}), p.colours().text, text);
+  canvas.box({min, min + Point{width, kHeight}}, {faded(p.colours().raised, 0.95f), colour, 1, false, 10});
+  canvas.text(min + Point{7, kHeight / 2}, text, {0, 12, true});
 }
 
 /// As many of the latest sentences as fit, and at least one.
-std::string latest_sentences(const Picture& p, float width, float height) {
+std::string latest_sentences(const Picture& p, const diagram::Canvas& canvas, float width, float height) {
   const std::vector<std::string> story = story_of(p.context.timeline, p.follow, kMostStorySentences);
   std::string words;
   for (auto it = story.rbegin(); it != story.rend(); ++it) {
     const std::string longer = words.empty() ? *it : *it + " " + words;
-    if (!words.empty() && draw_wrapped(nullptr, p.fonts().regular14, {}, width, 0, longer) > height) break;
+    if (!words.empty() && kLine * static_cast<float>(canvas.lines_of(longer, width, {}).size()) > height) break;
     words = longer;
   }
   return words;
@@ -88,7 +88,7 @@ std::optional<Point> followed_at(const Frame& frame, const Timeline& timeline, c
   return frame.stations[index_of(at)].centre;
 }
 
-void paint_follow(const Picture& p, ImDrawList& list) {
+void paint_follow(const Picture& p, diagram::Canvas& canvas) {
   const Recorder& recorder = p.context.timeline.recorder();
   const Record* sent = p.follow.on() ? recorder.find(p.follow.message()) : nullptr;
   const auto at = followed_at(p.frame, p.context.timeline, p.follow);
@@ -97,34 +97,36 @@ void paint_follow(const Picture& p, ImDrawList& list) {
   const bool waits = hops.empty() || hops.back().ended != kNoRecord;
   const ImU32 accent = p.colours().accent;
   if (!waits) {
-    paint_target(p, list, *at, 15, accent);
-    return paint_tag(p, list, *at, 15, humanize(sent->label->name), accent);
+    paint_target(p, canvas, *at, 15, accent);
+    return paint_tag(p, canvas, *at, 15, humanize(sent->label->name), accent);
   }
   if (!hops.empty() && hops.back().dropped) {
     const auto fall = std::find_if(p.frame.falls.begin(), p.frame.falls.end(),
                                    [&](const FallView& f) { return f.record == hops.back().ended; });
     if (fall != p.frame.falls.end())
-      paint_target(p, list, fall->curve.at(fall->progress), 15, p.theme().tone(Tone::bad));
+      paint_target(p, canvas, fall->curve.at(fall->progress), 15, p.theme().tone(Tone::bad));
     return;
   }
   // Mark the sender, or the receiver if it has not yet sent anything in response.
   const NodeId node = hops.empty() ? sent->node : sent->peer;
-  paint_target(p, list, *at, p.frame.stations[index_of(node)].radius + 10, accent);
+  paint_target(p, canvas, *at, p.frame.stations[index_of(node)].radius + 10, accent);
 }
 
-Box paint_story(const Picture& p, ImDrawList& list) {
+Box paint_story(const Picture& p, diagram::Canvas& canvas) {
   const Palette& c = p.colours();
   const float height = follow_height(p.context, p.pane.size().x);
   const float button = p.context.ui.pressable(26);
   const Point min{p.pane.min.x, p.pane.max.y - height};
-  list.AddRectFilled(px(min), px(p.pane.max), c.surface);
-  list.AddLine(px(min), px({p.pane.max.x, min.y}), c.hairline, p.theme().hairline());
-  draw_icon(list, p.fonts().icon16, px(min + Point{kInset + 8, 20}), c.accent, ICON_CROSSHAIR);
-  list.PushClipRect(px(min), px(p.pane.max), true);
+  canvas.box({min, p.pane.max}, {.fill = c.surface, .corner = 0});
+  canvas.line(min, {p.pane.max.x, min.y}, {c.hairline, p.theme().hairline()});
+  canvas.icon(min + Point{kInset + 8, 20}, 16, c.accent, ICON_CROSSHAIR);
   const float width = p.pane.size().x - 2 * kInset - 28 - button - 8;
-  const std::string words = latest_sentences(p, width, height - 20);
-  draw_wrapped(&list, p.fonts().regular14, px(min + Point{kInset + 26, 10}), width, c.text, words);
-  list.PopClipRect();
+  const std::string words = latest_sentences(p, canvas, width, height - 20);
+  Point start = min + Point{kInset + 26, 0};
+  for (const std::string_view line : canvas.lines_of(words, width, {})) {
+    start.y += kLine;
+    canvas.text(start, line);
+  }
   const Point at{p.pane.max.x - kInset - button + 4, min.y + (height - button) / 2};
   return {at, at + Point{button, button}};
 }

@@ -22,9 +22,11 @@ struct Name {
   std::string_view text;
   std::string_view word;  ///< second line; may be empty
   ImU32 word_colour = 0;
-  ImFont* font = nullptr;
+  diagram::Type type = {};
   std::vector<lesson::ShownText> captions = {};  ///< They stand below the word.
 };
+
+float name_line(const Name& name) { return name.type.size == 14 ? 19.0f : 16.5f; }
 
 /// "broker" adds nothing to the name "broker1".
 bool repeats(std::string_view name, std::string_view word) {
@@ -32,9 +34,9 @@ bool repeats(std::string_view name, std::string_view word) {
 }
 
 /// The size of what stands below the name.
-Point size_of_details(const Picture& p, const Name& name) {
-  const Point captions = size_of_captions(p, name.captions);
-  return {std::max(captions.x, text_width(p.fonts().regular12, name.word)),
+Point size_of_details(const Picture& p, const diagram::Canvas& canvas, const Name& name) {
+  const Point captions = size_of_captions(p, canvas, name.captions);
+  return {std::max(captions.x, canvas.width_of(name.word, {0, 12})),
           captions.y + (name.word.empty() ? 0.0f : kSmallLine)};
 }
 
@@ -74,7 +76,7 @@ std::string_view shown_name(const Picture& p, const HostSpec& host, bool roomy) 
   return p.layout.laned && !roomy && is_long ? without_area(host, host.rack) : std::string_view(host.name);
 }
 
-std::vector<Name> names_to_place(const Picture& p, std::vector<LabelWish>& wishes) {
+std::vector<Name> names_to_place(const Picture& p, const diagram::Canvas& canvas, std::vector<LabelWish>& wishes) {
   struct Candidate {
     int rank;
     NodeId node;
@@ -93,12 +95,12 @@ std::vector<Name> names_to_place(const Picture& p, std::vector<LabelWish>& wishe
   const bool most_are_well = 2 * well > candidates.size();
   const bool few = p.layout.seen() <= kFew;
   const bool roomy = p.frame.disc >= 17 && !p.context.embed;
-  ImFont* font = !roomy ? p.fonts().regular12 : is_small_stage(p.pane) ? p.fonts().semibold12 : p.fonts().semibold14;
+  const diagram::Type type{0, roomy && !is_small_stage(p.pane) ? 14 : 12, roomy, diagram::Type::Align::centre, true};
   std::vector<Name> names;
   for (const Candidate& c : candidates) {
     const NodeLook look = look_of(p, c.node);
     const HostSpec& host = p.world().host(c.node);
-    Name name{c.node, host.name, {}, 0, font};
+    Name name{c.node, host.name, {}, 0, type};
     if (c.rank > 0) name.text = shown_name(p, host, roomy);
     const bool telling = c.rank < 3 && p.frame.disc >= 11 && !(most_are_well && look.tone == Tone::good);
     if (((roomy && few) || telling || c.rank == 0) && !repeats(host.name, look.word) && !p.dims(c.node)) {
@@ -108,9 +110,9 @@ std::vector<Name> names_to_place(const Picture& p, std::vector<LabelWish>& wishe
     name.captions = captions_of(p, c.node);
     // Gauges take the place of a word that says only that all is well.
     if (!p.lesson && !name.captions.empty() && look.tone != Tone::waiting && look.tone != Tone::bad) name.word = {};
-    const float line = name.font->FontSize * name.font->Scale + 2;
-    const float width = text_width(name.font, name.text);
-    const Point details = size_of_details(p, name);
+    const float line = name_line(name);
+    const float width = canvas.width_of(name.text, type);
+    const Point details = size_of_details(p, canvas, name);
     const Station& station = p.frame.stations[index_of(c.node)];
     LabelWish wish;
     wish.anchor = station.centre;
@@ -139,38 +141,25 @@ void add_obstacles(const CutView& cut, std::vector<Box>& obstacles) {
   }
 }
 
-/// Text that stays readable over lines: a thin border of the background around it.
-void paint_text(const Picture& p, ImDrawList& list, ImFont* font, Point at, ImU32 colour, std::string_view text) {
-  const ImU32 border = faded(p.colours().background, 0.85f);
-  for (const Point off : {Point{-1, 0}, Point{1, 0}, Point{0, -1}, Point{0, 1}})
-    draw_text(list, font, px(at + off), border, text);
-  draw_text(list, font, px(at), colour, text);
-}
-
-void paint_small_line(const Picture& p, ImDrawList& list, Point top, ImU32 colour, std::string_view text) {
-  ImFont* small = p.fonts().regular12;
-  paint_text(p, list, small, {p.theme().snap(top.x - text_width(small, text) / 2), p.theme().snap(top.y)}, colour,
-             text);
-}
-
-void paint_name(const Picture& p, ImDrawList& list, const Name& name, const LabelWish& wish, const PlacedLabel& label) {
+void paint_name(const Picture& p, diagram::Canvas& canvas, const Name& name, const LabelWish& wish,
+                const PlacedLabel& label) {
   if (label.leader) {
     const Point end{std::clamp(wish.anchor.x, label.box.min.x, label.box.max.x),
                     std::clamp(wish.anchor.y, label.box.min.y, label.box.max.y)};
     const Point direction = unit(end - wish.anchor);
-    list.AddLine(px(wish.anchor + direction * wish.radius), px(end - direction * 2), p.colours().faint, 1);
+    canvas.line(wish.anchor + direction * wish.radius, end - direction * 2, {p.colours().faint, 1});
   }
   const float middle = label.box.centre().x;
-  const float width = text_width(name.font, name.text);
-  const Point at{p.theme().snap(middle - width / 2), p.theme().snap(label.box.min.y)};
   const NodeLook look = look_of(p, name.node);
-  paint_text(p, list, name.font, at, faded(look.identity ? look.identity : p.colours().text, look.opacity), name.text);
+  diagram::Type type = name.type;
+  type.colour = faded(look.identity ? look.identity : p.colours().text, look.opacity);
+  canvas.text({middle, label.box.min.y + name_line(name) / 2 - 1}, name.text, type);
   p.context.ui.log.add("stage.name." + p.world().host(name.node).name, px(label.box.min), px(label.box.max));
   if (label.shortened) return;
-  const Point below{middle, label.box.max.y - size_of_details(p, name).y};
-  paint_captions(p, list, name.node, name.captions, below + Point{0, name.word.empty() ? 0.0f : kSmallLine});
+  const Point below{middle, label.box.max.y - size_of_details(p, canvas, name).y};
+  paint_captions(p, canvas, name.node, name.captions, below + Point{0, name.word.empty() ? 0.0f : kSmallLine});
   if (name.word.empty()) return;
-  paint_small_line(p, list, below, name.word_colour, name.word);
+  canvas.text(below + Point{0, kSmallLine / 2}, name.word, {name.word_colour, 12, false, type.align, true});
   p.context.ui.log.add(fmt::format("stage.word.{}.{}", p.world().host(name.node).name, name.word), px(below),
                        px(below + Point{1, kSmallLine}));
 }
@@ -195,20 +184,20 @@ void interrupt_lines(std::vector<LineMark>& lines, std::span<const Box> names) {
 }
 
 /// If there is no room for individual names, the cluster gets one: "100 × raft server".
-void paint_cluster_names(const Picture& p, ImDrawList& list, std::vector<Box>& taken) {
+void paint_cluster_names(const Picture& p, diagram::Canvas& canvas, std::vector<Box>& taken) {
   if (!p.frame.crowded || 100 * p.camera.zoom() > 55) return;
   for (const LayoutCluster& cluster : p.layout.clusters) {
     if (cluster.size < 4) continue;
     const std::string text = format_count(cluster.size) + " \xc3\x97 " + humanize(cluster.role);
-    const float width = text_width(p.fonts().semibold12, text);
+    const float width = canvas.width_of(text, {0, 12, true});
     const Point foot{cluster.box.centre().x, cluster.box.max.y};
     const Point at = p.camera.to_screen(foot) + Point{-width / 2, p.frame.disc + 8};
     const Box box{at - Point{8, 3}, at + Point{width + 8, 17}};
     if (!p.pane.contains(at) || !p.pane.contains(at + Point{width, 18}) || first_free({&box, 1}, taken) > 0) continue;
     taken.push_back(box);
     p.context.ui.log.add("stage.area." + text, px(box.min), px(box.max));
-    list.AddRectFilled(px(box.min), px(box.max), faded(p.colours().raised, 0.92f), 10);
-    draw_text(list, p.fonts().semibold12, px(at), p.colours().muted, text);
+    canvas.box(box, {.fill = faded(p.colours().raised, 0.92f), .corner = 10});
+    canvas.text({at.x, box.centre().y}, text, {p.colours().muted, 12, true});
   }
 }
 
@@ -243,36 +232,37 @@ std::vector<Box> boxes_of_area_names(const Picture& p) {
   return boxes;
 }
 
-void paint_area_names(const Picture& p, ImDrawList& list) {
+void paint_area_names(const Picture& p, diagram::Canvas& canvas) {
   const std::vector<Box> boxes = boxes_of_area_names(p);
   for (std::size_t i = 0; i < boxes.size(); ++i) {
     if (boxes[i].size().x <= 0) continue;
     const LayoutArea& area = p.layout.areas[i];
-    paint_text(p, list, font_of(p, area), boxes[i].min, p.colours().muted, area.name);
+    canvas.text({boxes[i].min.x, boxes[i].centre().y}, area.name,
+                {.colour = p.colours().muted, .size = 12, .bold = !area.zone, .outlined = true});
     p.context.ui.log.add("stage.area." + area.name, px(boxes[i].min), px(boxes[i].max));
   }
 }
 
-std::vector<Box> paint_names(const Picture& p, Painter& under, ImDrawList& list) {
+std::vector<Box> paint_names(const Picture& p, Painter& under, diagram::Canvas& canvas) {
   std::vector<LabelWish> wishes;
-  const std::vector<Name> names = names_to_place(p, wishes);
+  const std::vector<Name> names = names_to_place(p, canvas, wishes);
   std::vector<Box> obstacles;
   for (const Station& s : p.frame.stations)
     obstacles.push_back(s.seen() ? Box{s.centre, s.centre}.grown(s.radius + 1) : Box{});
   for (const CutView& c : p.frame.cuts) add_obstacles(c, obstacles);
-  paint_piles(p, list, obstacles);
+  paint_piles(p, canvas, obstacles);
   obstacles.insert(obstacles.end(), p.buttons.begin(), p.buttons.end());
   const std::size_t first_name = obstacles.size();
   for (const Box& box : boxes_of_area_names(p))
     if (box.size().x > 0) obstacles.push_back(box);
-  paint_cluster_names(p, list, obstacles);
+  paint_cluster_names(p, canvas, obstacles);
   std::vector<Point> discs;
   for (const Station& s : p.frame.stations)
     if (s.seen()) discs.push_back(s.centre);
   const auto placed = place_labels(wishes, obstacles, p.pane, discs);
   for (std::size_t i = 0; i < names.size(); ++i)
     if (placed[i]) {
-      paint_name(p, list, names[i], wishes[i], *placed[i]);
+      paint_name(p, canvas, names[i], wishes[i], *placed[i]);
       obstacles.push_back(placed[i]->box);
     }
   if (p.layout.seen() <= kFew) interrupt_lines(under.lines, std::span(obstacles).subspan(first_name));

@@ -21,10 +21,9 @@ void row(const Picture& p, std::string_view name, std::string_view value, Tone t
 }
 
 /// Wraps to the tooltip's width, which is narrower than that of an auto-sized tooltip.
-void words(ImFont* font, ImU32 colour, std::string_view text) {
-  const ImVec2 at = ImGui::GetCursorScreenPos();
-  const float width = ImGui::GetContentRegionAvail().x;
-  ImGui::Dummy({width, draw_wrapped(ImGui::GetWindowDrawList(), font, at, width, colour, text)});
+void words(const Picture& p, ImFont* font, ImU32 colour, const std::string& text) {
+  for (const std::string_view line : wrapped_lines(font, ImGui::GetContentRegionAvail().x, text))
+    paragraph(p.context.ui, font, colour, line);
 }
 
 void packet_tip(const Picture& p, const FlightView& f) {
@@ -52,7 +51,7 @@ void packet_tip(const Picture& p, const FlightView& f) {
   const Record* cause = sent ? p.context.timeline.recorder().find(sent->cause) : nullptr;
   if (!cause) return;
   separator(p.context.ui);
-  words(p.fonts().regular12, p.colours().muted, tr("Because ") + tell_whole(world, *cause));
+  words(p, p.fonts().regular12, p.colours().muted, tr("Because ") + tell_whole(world, *cause));
 }
 
 void node_tip(const Picture& p, NodeId id) {
@@ -68,9 +67,9 @@ void node_tip(const Picture& p, NodeId id) {
   const Gauges gauges = gauges_of(world, id);
   for (const std::string& line :
        {waiting_words(p.traffic.piles.of(id), gauges), answer_words(p.traffic.answers.of(id))})
-    if (!line.empty()) words(p.fonts().regular14, p.colours().text, line + ".");
+    if (!line.empty()) words(p, p.fonts().regular14, p.colours().text, line + ".");
   if (const std::string wrong = clock_words(gauges); !wrong.empty())
-    words(p.fonts().regular14, p.theme().tone(Tone::waiting), tr("Its clock is ") + wrong + ".");
+    words(p, p.fonts().regular14, p.theme().tone(Tone::waiting), tr("Its clock is ") + wrong + ".");
   for (const Violation& v : world.violations())
     if (v.node == id) row(p, "broke", humanize(v.claim->name), Tone::bad);
 }
@@ -98,7 +97,7 @@ void link_tip(const Picture& p, NodeId from, NodeId to) {
   separator(p.context.ui);
   row(p, "carries", load_words(p.load, p.load.of(from, to)));
   row(p, tr("carries back"), load_words(p.load, p.load.of(to, from)));
-  words(p.fonts().regular12, p.colours().muted,
+  words(p, p.fonts().regular12, p.colours().muted,
         trf("Over the last {}. The more bytes, the wider the line.", short_duration(p.load.covered())));
 }
 
@@ -174,37 +173,32 @@ float legend_height(const StageContext& context, float width) {
   return context.embed || width < 420 || context.index.kinds().empty() ? 0.0f : 26.0f;
 }
 
-void paint_legend(const Picture& p, ImDrawList& list) {
+void paint_legend(const Picture& p, diagram::Canvas& canvas) {
   if (legend_height(p.context, p.pane.size().x) == 0) return;
   const float y = p.pane.max.y - 17;
   float x = p.pane.min.x + 14;
   if (p.frame.one_in > 1) {
     const std::string words = trf("1 in {} messages is drawn", format_count(p.frame.one_in));
-    draw_text(list, p.fonts().regular12, {x, y - 8}, p.theme().tone(Tone::waiting), words);
-    x += text_width(p.fonts().regular12, words) + 16;
+    canvas.text({x, y}, words, {p.theme().tone(Tone::waiting), 12});
+    x += canvas.width_of(words, {0, 12}) + 16;
   }
   if (p.captions && p.captions->any_sidecar()) {
-    paint_sidecar(p, list, {x + 7, y}, 14);
-    draw_text(list, p.fonts().regular12, {x + 20, y - 8}, p.colours().muted, tr("proxy"));
-    x += text_width(p.fonts().regular12, tr("proxy")) + 36;
+    paint_sidecar(p, canvas, {x + 7, y}, 14);
+    canvas.text({x + 20, y}, tr("proxy"), {p.colours().muted, 12});
+    x += canvas.width_of(tr("proxy"), {0, 12}) + 36;
   }
   const std::vector<LegendEntry> entries = recent_kinds(p);
-  const auto width_of = [&](const LegendEntry& e) { return 18 + text_width(p.fonts().regular12, e.text); };
+  const auto width_of = [&](const LegendEntry& e) { return 18 + canvas.width_of(e.text, {0, 12}); };
   std::size_t shown = 0;
   for (float end = x; shown < entries.size(); end += width_of(entries[shown++]) + 16)
     if (end + width_of(entries[shown]) + (shown + 1 == entries.size() ? 0.0f : 30.0f) > p.pane.max.x - 14) break;
   for (const LegendEntry& entry : merged_by_colour(std::span(entries).first(shown))) {
-    // Two triangles: the arrow head is not convex.
-    const ImVec2 tip{x + 12, y};
-    const ImVec2 notch{x + 4, y};
-    list.AddTriangleFilled(tip, {x + 1, y + 4.8f}, notch, entry.colour);
-    list.AddTriangleFilled(tip, notch, {x + 1, y - 4.8f}, entry.colour);
-    draw_text(list, p.fonts().regular12, {x + 18, y - 8}, p.colours().muted, entry.text);
+    canvas.line({x, y}, {x + 12, y}, {entry.colour, 2.5f, false, true});
+    canvas.text({x + 18, y}, entry.text, {p.colours().muted, 12});
     p.context.ui.log.add("stage.kind." + entry.text, {x, y - 8}, {x + width_of(entry), y + 8});
     x += width_of(entry) + 16;
   }
-  if (shown < entries.size())
-    draw_text(list, p.fonts().regular12, {x, y - 8}, p.colours().muted, fmt::format("+{}", entries.size() - shown));
+  if (shown < entries.size()) canvas.text({x, y}, fmt::format("+{}", entries.size() - shown), {p.colours().muted, 12});
 }
 
 }  // namespace netsplit

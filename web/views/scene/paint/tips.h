@@ -11,7 +11,7 @@ namespace netsplit {
 void paint_tip(const Picture& picture);
 /// Which hue is which message kind: a row along the lower edge, this high; 0 when there is no room for it.
 float legend_height(const StageContext& context, float width);
-void paint_legend(const Picture& picture, ImDrawList& list);
+void paint_legend(const Picture& picture, diagram::Canvas& canvas);
 
 struct LegendEntry {
   ImU32 colour = 0;
