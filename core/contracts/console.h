@@ -40,46 +40,9 @@ struct ConsoleChange {
   std::string error = {};  ///< one line; then there is no request
 };
 
-/// What runs on a machine.
-struct Tenancy {
-  struct Amounts {
-    std::int64_t cpu = 0;     ///< thousandths of a core
-    std::int64_t memory = 0;  ///< bytes
-  };
-  struct Tenant {
-    std::string name;
-    std::string workload;
-    std::string image;
-    std::string state;
-    Tone tone = Tone::plain;  ///< good: it serves
-    bool leaving = false;
-    Amounts requested;
-    Amounts used;
-    std::string opens;  ///< the line that tells more of it
-  };
-  Amounts room;
-  std::vector<Tenant> tenants;  ///< the oldest first
-};
-
-/// What a message does for the control loop. `upkeep` only shows that somebody is alive; `other` is the applications' own.
-enum class LoopPart : std::uint8_t { watch, write, read, upkeep, other };
-
-/// When a server last had to do with one of its clients, apart from upkeep. On the server's clock; kForever: never.
-struct Contact {
-  NodeId client = kNobody;
-  Time told = kForever;  ///< of a change, through a watch
-  Time wrote = kForever;
-  bool operator==(const Contact&) const = default;
-};
-
-/// What the stage shows of a cluster.
+/// A cluster that has a console.
 struct Console {
   std::string_view machine;  ///< the role that has tenants
-  /// `elapsed`: on its own clock.
-  Tenancy (*tenancy)(const Role& machine, Time elapsed);
-  LoopPart (*part_of)(const Value& message);
-  /// None for a role that serves no watches.
-  std::vector<Contact> (*contacts)(const Role& role);
 };
 
 /// The lines that can be typed into it.

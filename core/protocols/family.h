@@ -61,8 +61,6 @@ struct RoleSynonyms {
 struct Console;
 struct Contender;
 struct DrawingTable;
-struct Exhibit;
-struct ExhibitSource;
 struct FactSource;
 struct FileOption;
 struct MetricsStore;
@@ -98,7 +96,7 @@ struct Family {
   std::span<const FileOption* const> file_options = {};
   /// Completes its roles with what only the whole scenario tells, before they are checked. Other roles stay as they are.
   std::optional<NodeProblem> (*complete_roles)(std::span<Role> roles, std::span<const HostSpec> hosts) = nullptr;
-  /// What runs on the machines of its clusters, as its own command-line tool would show it (contracts/console.h).
+  /// If its clusters can be looked at as their own command-line tool would show them (contracts/console.h).
   const Console* console = nullptr;
   /// Its probe of a run's health; an empty one if the scenario has nothing for it to look at.
   HealthProbe (*health_probe)(const WorldSpec&) = nullptr;
@@ -108,8 +106,6 @@ struct Family {
   std::span<const metrics::Exporter* const> exporters = {};
   /// If some of its roles store metrics: how they are read (parts/monitoring/monitoring.h).
   const MetricsStore* metrics_store = nullptr;
-  /// Adds the tables that the stage shows beside its nodes (exhibit.h).
-  void (*exhibits)(const ExhibitSource& source, std::vector<Exhibit>& all) = nullptr;
   /// The products that its roles can be `like` (preset.h).
   const ProductTable* products = nullptr;
   /// What its real programs talk over. A protocol that is taught for how it copes with lost messages keeps `messages`.

@@ -4,7 +4,6 @@
 #include <array>
 #include <cassert>
 
-#include "core/contracts/meter.h"
 #include "core/protocols/database/pool/pool_resources.h"
 
 namespace netsplit::database {
@@ -352,7 +351,7 @@ void Pool::describe(Describer& d) const {
   const auto tone = [](std::int64_t count, Tone if_any) { return count > 0 ? if_any : Tone::plain; };
   Usage all;
   for (const auto& [step, used] : usage) all.returned += used.returned, all.held += used.held;
-  d.number("connections in use", in_use(), meter::size_unit(settings.policy.size),
+  d.number("connections in use", in_use(), "of " + std::to_string(settings.policy.size),
            in_use() == settings.policy.size ? Tone::waiting : Tone::plain);
   d.number("waiting for a connection", as_number(waiting.size()), {}, tone(as_number(waiting.size()), Tone::bad));
   d.number("got no connection", waits_given_up, {}, tone(waits_given_up, Tone::bad));

@@ -44,7 +44,6 @@ void ApiServer::on_request(NodeId from, const Value& message, Outbox& out) {
   ++requests;
   if (!ready) return respond(from, message, {.status = Status::unavailable, .message = "apiserver not ready"}, out);
   const bool writes = !list && single->verb != Verb::get;
-  if (writes && single->object->key.kind != Kind::lease) watchers.contacts.value[from].wrote = out.elapsed();
   const std::size_t objects = list ? list_of(cache, *list).objects.size() : 0;
   const User user = list ? list->user : single->user;
   const Job job{.client = from,

@@ -98,13 +98,7 @@ void Watchers::close(Who who) {
   streams.erase(who);
 }
 
-bool changes_non_lease(const std::vector<Change>& changes) {
-  return std::any_of(changes.begin(), changes.end(),
-                     [](const Change& c) { return c.object().key.kind != Kind::lease; });
-}
-
 void Watchers::send(Who who, Stream& stream, Outbox& out) {
-  if (changes_non_lease(stream.unsent)) contacts.value[who.first].told = out.elapsed();
   out.send(who.first, WatchEvents{.id = stream.watch.id,
                                   .number = stream.sent++,
                                   .revision = std::max(revision, stream.watch.after),

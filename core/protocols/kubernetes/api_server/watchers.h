@@ -27,22 +27,15 @@ struct Watchers {
     bool operator==(const Past&) const = default;
   };
 
-  /// When a client was last sent a change, and when it last wrote one. Leases don't count.
-  struct LastActivity {
-    Time told = kForever;
-    Time wrote = kForever;
-  };
-
   std::uint64_t incarnation = 0;
   Revision compacted = 0;  ///< The history has all changes after this revision.
   Revision revision = 0;
   AppendLog<Past> history;
   std::map<Who, Stream> streams;
   std::set<std::pair<Kind, Who>> by_kind;
-  std::set<std::pair<std::string, Who>> by_node;     ///< Streams whose filter names a node.
-  std::vector<Who> due;                              ///< Streams with unsent changes.
-  std::int64_t expired = 0;                          ///< Watches that were answered with 410.
-  Derived<std::map<NodeId, LastActivity>> contacts;  ///< Only for drawing the cluster.
+  std::set<std::pair<std::string, Who>> by_node;  ///< Streams whose filter names a node.
+  std::vector<Who> due;                           ///< Streams with unsent changes.
+  std::int64_t expired = 0;                       ///< Watches that were answered with 410.
 
   /// Restarts the history at this revision, and closes all watches.
   void reset(Revision at, Outbox& out);
@@ -59,9 +52,6 @@ struct Watchers {
   void close(Who who);
   void send(Who who, Stream& stream, Outbox& out);
 };
-
-/// Whether any change is to an object other than a lease.
-bool changes_non_lease(const std::vector<Change>& changes);
 
 /// The answer to a list.
 Listed list_of(const Cache& cache, const List& list);

@@ -32,13 +32,6 @@ std::uint32_t Txn::wire_bytes() const {
   return bytes;
 }
 
-bool writes_non_lease(const Txn& txn) {
-  const auto news = [](const Txn::Op& op) {
-    return op.action != Txn::Op::Action::compare && op.key.kind != Kind::lease;
-  };
-  return std::any_of(txn.ops.begin(), txn.ops.end(), news);
-}
-
 void TxnResult::describe(Describer& d) const {
   d.text("status", name_of(status), status == Status::ok ? Tone::good : Tone::bad);
   d.number("revision", revision);
@@ -75,8 +68,6 @@ void Etcd::start(Outbox& out) {
 bool Etcd::receive(NodeId from, const Value& message, Outbox& out) {
   if (watchers.incarnation == 0) return true;
   raft::ToOutbox fx(out);
-  if (const auto* txn = message.as<Txn>(); txn && writes_non_lease(*txn))
-    watchers.contacts.value[from].wrote = out.elapsed();
   if (message.as<Txn>() || message.as<List>())
     propose({out.self(), from, message}, out);
   else if (message.as<Proposal>())

@@ -39,9 +39,6 @@ struct Txn {
   bool operator==(const Txn&) const = default;
 };
 
-/// Whether the transaction writes an object other than a lease.
-bool writes_non_lease(const Txn& txn);
-
 struct TxnResult {
   static constexpr std::string_view kName = "txn result";
   std::uint64_t id = 0;

@@ -10,7 +10,6 @@
 #include "core/base/label.h"
 #include "core/base/time.h"
 #include "core/contracts/database.h"
-#include "core/contracts/meter.h"
 #include "core/sim/outbox.h"
 #include "core/sim/timer.h"
 
@@ -76,7 +75,7 @@ std::optional<database::TxnId> RunQueue::timeout(Timer timer, Outbox& out) {
 }
 
 void RunQueue::describe(Describer& d) const {
-  d.number("cores in use", as_number(in_use.size()), meter::size_unit(cores),
+  d.number("cores in use", as_number(in_use.size()), "of " + std::to_string(cores),
            in_use.size() == cores ? Tone::waiting : Tone::plain);
   d.number("waiting for a core", as_number(waiting.size()), {}, waiting.empty() ? Tone::plain : Tone::bad);
 }

@@ -179,29 +179,4 @@ TEST_CASE("etcd counts pods as they come and go", "[kubernetes]") {
   CHECK(c.role<Etcd>("etcd").pod_counts.value == PodCounts::of(c.store()));
 }
 
-TEST_CASE("an idle cluster only keeps itself up, and a change is written and watched", "[kubernetes]") {
-  Cluster c = shop();
-  const auto parts_in = [&](Duration d) {
-    std::set<LoopPart> parts;
-    for (const Time end = c.world.now() + d; c.world.step(end);)
-      c.world.for_each_packet([&](const Packet& p) { parts.insert(kConsole.part_of(*p.message)); });
-    return parts;
-  };
-  const auto contact = [&](std::string_view name) {
-    for (const Contact& one : kConsole.contacts(c.world.role(c.world.find("api"))))
-      if (one.client == c.world.find(name)) return one;
-    return Contact{};
-  };
-  const std::set<LoopPart> idle = parts_in(20s);
-  CHECK((idle.contains(LoopPart::upkeep) && !idle.contains(LoopPart::write) && !idle.contains(LoopPart::watch)));
-  CHECK(contact("cm").wrote < 60s);
-  c.send({Verb::create, Ref(workload(Kind::deployment, "cart", 2, pod_with("cart:1", {500, 0})))});
-  const std::set<LoopPart> busy = parts_in(10s);
-  CHECK((busy.contains(LoopPart::write) && busy.contains(LoopPart::watch)));
-  CHECK((contact("sched").told > 85s && contact("sched").wrote > 85s && contact("sched").wrote < 90s));
-  const Tenancy tenancy = kConsole.tenancy(c.world.role(c.world.find("n1")), c.world.now());
-  REQUIRE(tenancy.tenants.size() == 2);
-  CHECK((tenancy.room.cpu == 4000 && tenancy.tenants[0].workload == "web" && tenancy.tenants[1].requested.cpu == 500));
-}
-
 }  // namespace netsplit::kubernetes::console_test
