@@ -321,7 +321,7 @@ std::string alert_totals_json(const AlertTotals& totals, const Scenario& scenari
   }
   json.put("false_pages", totals.all_false_pages()).put("rules", totals.rules).put("can_judge", totals.can_judge);
   json.array("doubts");
-  for (const InputCaveat& caveat : scenario.doubts) json.put({}, caveat.text);
+  for (const InputCaveat& caveat : scenario.caveats) json.put({}, caveat.text);
   json.end().array("warnings");
   for (const std::string& warning : input_warnings(scenario)) json.put({}, warning);
   json.end().array("unjudged");
@@ -375,8 +375,8 @@ Expected<Source> open_drilled(const AlertsRequest& request, drill::Script& scrip
   std::set<std::string> unknown(plan.unknown.begin(), plan.unknown.end());
   unknown.insert(refused.begin(), refused.end());
   for (const auto& entry : plan.unjudged) unknown.insert(entry.second);
-  for (const InputCaveat& doubt : scenario.doubts) unknown.erase(doubt.text);
-  for (const std::string& clause : unknown) scenario.doubts.emplace_back().text = clause;
+  for (const InputCaveat& doubt : scenario.caveats) unknown.erase(doubt.text);
+  for (const std::string& clause : unknown) scenario.caveats.emplace_back().text = clause;
   remarks.assumptions = plan.assumptions;
   remarks.notes = plan.notes;
   return Source{std::move(scenario), std::nullopt};
@@ -459,7 +459,7 @@ int alerts(const AlertsRequest& request) {
   say_if_one_seed(request.seeds);
   const AlertTotals totals = run_alert_seeds(request, script, std::get<search::SeedRange>(seeds));
   const std::uint64_t all = std::get<search::SeedRange>(seeds).size();
-  const int status = totals.status() == kClaimsHold && !scenario.doubts.empty() ? kUndecided : totals.status();
+  const int status = totals.status() == kClaimsHold && !scenario.caveats.empty() ? kUndecided : totals.status();
   if (request.json) {
     print(alert_totals_json(totals, scenario));
   } else if (!totals.runs.empty()) {

@@ -80,7 +80,7 @@ int cure(const CureRequest& request) {
   }
   // A cure may bring a caveat to light, as a corrected selector does with a wrong port.
   const std::vector<InputCaveat> caveats =
-      search.best().empty() ? std::vector<InputCaveat>() : search.cured(*search.best().front()).doubts;
+      search.best().empty() ? std::vector<InputCaveat>() : search.cured(*search.best().front()).caveats;
   const bool has_caveats =
       std::any_of(caveats.begin(), caveats.end(), [](const InputCaveat& caveat) { return caveat.health; });
   if (request.json) {

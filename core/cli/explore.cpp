@@ -239,7 +239,7 @@ void print_search_json(JsonText json, const Scenario& scenario, Assessment asses
   if (scenario.review) assessment.input = *scenario.review;
   if (scenario.program) json.put("held_fixed", kHeldFixed);
   json.put("scenario", scenario.name).put("assessment", assessment.json()).array("doubts");
-  for (const InputCaveat& caveat : scenario.doubts) json.put({}, caveat.text);
+  for (const InputCaveat& caveat : scenario.caveats) json.put({}, caveat.text);
   print(std::move(json.end().end()).take() + '\n');
 }
 
@@ -257,7 +257,7 @@ void print_claims(const Explorer& explorer, const World& world, const Scenario& 
     if (monitor.deadline() != kForever) continue;
     for (const Label* claim : monitor.made())
       if (!broken || broken->finding.claim != claim)
-        say("  {}  {}\n", all && !scenario.is_in_doubt(claim->name) ? "holds          " : "not seen broken",
+        say("  {}  {}\n", all && !scenario.has_caveat_about(claim->name) ? "holds          " : "not seen broken",
             claim->name);
   }
   constexpr std::string_view kNeeds[] = {"it is about a moment, and a search has no time; `run` and `sweep` judge it",
@@ -321,7 +321,7 @@ int explore_eventually(const Start& start, const ExploreOptions& options) {
     print_caveats(scenario);
     print_allowed(start, options);
   }
-  RunFacts facts{.has_unsupported_input = !scenario.doubts.empty()};
+  RunFacts facts{.has_unsupported_input = !scenario.caveats.empty()};
   JsonText json;
   json.object().array("claims");
   const std::atomic<bool>& stop = stop_when_asked();
@@ -422,7 +422,7 @@ Assessment assess_search(const Explorer& explorer, const Scenario& scenario) {
   const Explorer::End end = explorer.end();
   RunFacts facts{
       .stopped = end == Explorer::End::open || end == Explorer::End::out_of_states || end == Explorer::End::sampled,
-      .has_unsupported_input = !scenario.doubts.empty()};
+      .has_unsupported_input = !scenario.caveats.empty()};
   // An objective may be the very question that its author asks.
   for (const UnjudgedClaim& unjudged : unjudged_by_search(scenario))
     (unjudged.needs == UnjudgedClaim::Needs::moment ? facts.unknown : facts.open).push_back(unjudged.claim);

@@ -12,8 +12,8 @@
 namespace netsplit::cli {
 
 void print_caveats(const Scenario& scenario) {
-  if (!scenario.doubts.empty()) say("COULD CHANGE THE ANSWER\n");
-  for (const InputCaveat& caveat : scenario.doubts) say("  {}\n", caveat.text);
+  if (!scenario.caveats.empty()) say("COULD CHANGE THE ANSWER\n");
+  for (const InputCaveat& caveat : scenario.caveats) say("  {}\n", caveat.text);
   if (scenario.review) print_input_limits(*scenario.review);
 }
 

@@ -198,7 +198,7 @@ int query_metrics(const QueryRequest& request) {
   const auto& [scenario, link] = std::get<Source>(opened);
   warn_of_other_rules(std::get<Source>(opened));
   for (const std::string& warning : input_warnings(scenario)) complain("warning: " + warning + '\n');
-  for (const InputCaveat& caveat : scenario.doubts) complain("warning: " + caveat.text + '\n');
+  for (const InputCaveat& caveat : scenario.caveats) complain("warning: " + caveat.text + '\n');
   const Time at = request.at.value_or(link && link->reached > Time::zero() ? link->reached : scenario.until);
   if (request.from && *request.from > at)
     return bad_input("netsplit", {"--since", fmt::format("found {}, expected a moment up to --at, {}",

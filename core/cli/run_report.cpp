@@ -34,7 +34,7 @@ struct ClaimLine {
 
 ClaimLine::Is standing_of(const Scenario& scenario, std::string_view claim, Answer answer) {
   if (answer == Answer::broken) return ClaimLine::Is::violated;
-  return answer == Answer::holds && !scenario.is_in_doubt(claim) ? ClaimLine::Is::holds : ClaimLine::Is::unknown;
+  return answer == Answer::holds && !scenario.has_caveat_about(claim) ? ClaimLine::Is::holds : ClaimLine::Is::unknown;
 }
 
 /// Nowhere, when a deadline passed.
@@ -56,7 +56,7 @@ std::vector<ClaimLine> monitor_lines(const search::Trial& trial) {
       lines.push_back({Is::violated, claim,
                        fmt::format(", at {}{}: {}", duration_text(v.first->at), place_of(*v.first, world),
                                    with_names(v.first->why, world))});
-    else if (trial.scenario().is_in_doubt(claim))
+    else if (trial.scenario().has_caveat_about(claim))
       lines.push_back({Is::unknown, claim, ": a line of the input could change it"});
     else if (objective != unjudged.end())
       lines.push_back({Is::unknown, claim, ": " + objective->reason()});

@@ -239,7 +239,7 @@ std::string run_json(const Scenario& scenario, const ScenarioRun& run, const std
                               {"rules", kRulesVersion},
                               {"steps", world.steps()}};
   if (run.stopped_because()) json["stopped"] = *run.stopped_because();
-  for (const InputCaveat& caveat : scenario.doubts) json["doubts"].push_back(caveat.text);
+  for (const InputCaveat& caveat : scenario.caveats) json["doubts"].push_back(caveat.text);
   for (int k = 0; k < kRecordKinds; ++k) {
     const auto kind = static_cast<RecordKind>(k);
     json["records"][std::string(name_of(kind))] = run.records(kind);
@@ -255,7 +255,7 @@ std::string run_json(const Scenario& scenario, const ScenarioRun& run, const std
   if (store)
     for (const LevelVerdict& v : judge_levels(scenario, *store, world)) json["claims"].push_back(level_json(v));
   for (nlohmann::ordered_json& claim : json["claims"])
-    if (claim["holds"] == true && scenario.is_in_doubt(claim["claim"].get_ref<const std::string&>()))
+    if (claim["holds"] == true && scenario.has_caveat_about(claim["claim"].get_ref<const std::string&>()))
       claim["holds"] = nullptr;
   if (!health.empty()) json["health"] = nlohmann::ordered_json::parse(health);
   for (std::size_t i = 0; i < world.nodes(); ++i) json["nodes"].push_back(node_json(world, node_id(i)));

@@ -60,7 +60,7 @@ struct Scenario {
   } view;
   std::shared_ptr<const Lesson> lesson;  ///< null when it has none
   std::vector<std::string> conflicts;    ///< rules of two domains that contradict, a sentence each
-  std::vector<InputCaveat> doubts;       ///< of all importers, about the files that it holds
+  std::vector<InputCaveat> caveats;      ///< of all importers, about the files that it holds
   WorldSpec spec;                        ///< the rest: hosts, roles, network, script, monitors
   std::string text;                      ///< the JSON as it came, for links, "view source" and export
   /// What was found in, and assumed about, the files that it was opened from. Null if nobody has looked.
@@ -82,7 +82,7 @@ struct Scenario {
   bool is_exercise() const;
 
   /// Whether input that was not understood could change the verdict on this claim.
-  bool is_in_doubt(std::string_view claim) const;
+  bool has_caveat_about(std::string_view claim) const;
   /// Of a run of it that goes on until `end`.
   RunLimits limits(Time end) const {
     RunLimits limits;

@@ -70,7 +70,7 @@ bool Trial::advance(std::uint64_t events) {
 
 void Trial::judge_health() {
   health_ =
-      health_watch_.health(world(), {.ended = true, .stopped = run_.stopped_because(), .caveats = scenario_.doubts});
+      health_watch_.health(world(), {.ended = true, .stopped = run_.stopped_because(), .caveats = scenario_.caveats});
   for (const checkers::AllowedAnomaly& anomaly : checkers::allowed_anomalies(store_, world())) {
     const Broken where = at_answer({}, anomaly.seen, {});
     add_anomaly(health_, anomaly, where.at, where.node);
@@ -112,7 +112,7 @@ std::vector<Broken> Trial::broken() const {
 std::vector<std::string> Trial::undecided() const {
   std::vector<std::string> all;
   const auto add_if_unknown = [&](std::string_view claim, checkers::Answer answer) {
-    if (answer == checkers::Answer::unknown || (answer == checkers::Answer::holds && scenario_.is_in_doubt(claim)))
+    if (answer == checkers::Answer::unknown || (answer == checkers::Answer::holds && scenario_.has_caveat_about(claim)))
       all.emplace_back(claim);
   };
   if (!store_.empty()) add_if_unknown(checkers::kLinearizability.name, store_.answer());

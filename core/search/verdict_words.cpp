@@ -43,7 +43,7 @@ std::string health_sentence(const RunHealth& health) {
 
 std::vector<std::string> caveat_lines(const Trial& trial) {
   std::vector<std::string> lines;
-  for (const InputCaveat& caveat : trial.scenario().doubts)
+  for (const InputCaveat& caveat : trial.scenario().caveats)
     lines.push_back("This could change the answer: " + caveat.text);
   if (const auto stopped = trial.run().stopped_because())
     lines.push_back("The run was stopped early: " + *stopped + ".");

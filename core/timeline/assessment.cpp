@@ -84,7 +84,7 @@ JsonText Assessment::json(Require require) const {
 }
 
 RunFacts facts_of(const Scenario& scenario, const World& world, bool stopped) {
-  RunFacts facts{.stopped = stopped, .has_unsupported_input = !scenario.doubts.empty()};
+  RunFacts facts{.stopped = stopped, .has_unsupported_input = !scenario.caveats.empty()};
   facts.has_missed_fault = has_missed_fault(world);
   for (const Violation& violation : world.violations())
     if (!lists_claim(facts.broken, violation.claim->name)) facts.broken.emplace_back(violation.claim->name);
@@ -97,7 +97,7 @@ RunFacts facts_of(const Scenario& scenario, const World& world, bool stopped) {
     if (monitor.waits() && (stopped || monitor.deadline() == kForever))
       add(facts.unknown, monitor.claims().front()->name);
     for (const Label* claim : monitor.made())
-      if (scenario.is_in_doubt(claim->name)) add(facts.unknown, claim->name);
+      if (scenario.has_caveat_about(claim->name)) add(facts.unknown, claim->name);
   }
   for (const Monitor& monitor : world.monitors())
     if (monitor.waits()) add(facts.open, monitor.claims().front()->name);

@@ -150,7 +150,7 @@ void check_override(const Texts& sample, bool drilled, const Imported& plain, co
   CHECK((changed.scenario != plain.scenario || (drilled && changed.taken != plain.taken)));
   const auto loaded = load_scenario(printed(changed.scenario), {});
   if (const auto* error = std::get_if<InputError>(&loaded)) FAIL(error->line());
-  if (!assumption.kind->check) CHECK(std::get<Scenario>(loaded).is_in_doubt("any claim"));
+  if (!assumption.kind->check) CHECK(std::get<Scenario>(loaded).has_caveat_about("any claim"));
 }
 
 }  // namespace

@@ -267,7 +267,7 @@ TEST_CASE("Health is unknown where nothing shows it", "[health]") {
 
 TEST_CASE("Input that is not understood makes unknown what it could change, and nothing else", "[health]") {
   Scenario scenario = scenario_of(kStore);
-  scenario.doubts.push_back({.text = "line 3", .claims = {"Linearizability"}, .health = true});
+  scenario.caveats.push_back({.text = "line 3", .claims = {"Linearizability"}, .health = true});
   search::Trial trial(scenario, {}, scenario.until);
   while (!trial.advance(10'000)) {}
   CHECK(trial.undecided() == std::vector<std::string>{"Linearizability"});
@@ -293,7 +293,7 @@ TEST_CASE("The page's timeline and the command line give every scenario the same
     if (index++ % thorough(1U, 9U) != 0) continue;
     INFO(embedded.name);
     const auto scenario = std::get<Scenario>(load_builtin(embedded.name));
-    CHECK(scenario.doubts.empty());
+    CHECK(scenario.caveats.empty());
     TimelineLimits limits{scenario.limits(scenario.until)};
     limits.health_span = scenario.until;
     Timeline timeline(scenario.spec, limits);

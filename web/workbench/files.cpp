@@ -57,7 +57,7 @@ std::string_view built_in_text(std::string_view name) {
 /// About all files in the scenario, because a file of one kind can bring a mistake in an earlier one to light.
 std::vector<std::string> warnings_about(const Scenario& scenario) {
   std::vector<std::string> warnings;
-  for (const InputCaveat& caveat : scenario.doubts) warnings.push_back(caveat.text);
+  for (const InputCaveat& caveat : scenario.caveats) warnings.push_back(caveat.text);
   for (const Importer* importer : importers())
     for (std::string& warning : importer->ignored(scenario.document().written(), scenario.spec.roles).warnings)
       if (std::find(warnings.begin(), warnings.end(), warning) == warnings.end())

@@ -349,9 +349,10 @@ void run_fields(Fields& f, ScenarioDraft& d) {
   std::vector<std::string> denied;
   f.texts(kDeniedField, denied, "What `--assume ID=no` has denied. With any of these, a run is no all-clear.");
   for (const std::string& name : denied)
-    s.doubts.push_back({.text = fmt::format("the run relies on the assumption {}, which you deny", one_line(name, 200)),
-                        .all_claims = true,
-                        .health = true});
+    s.caveats.push_back(
+        {.text = fmt::format("the run relies on the assumption {}, which you deny", one_line(name, 200)),
+         .all_claims = true,
+         .health = true});
   static constexpr std::string_view kLayouts[] = {"region", "ring", "grid", "parts"};
   Ratio speed = Ratio::percent(2);
   f.object(

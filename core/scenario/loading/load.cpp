@@ -132,7 +132,7 @@ void collect_caveats(Scenario& s) {
     // Most scenarios hold no imported file, and their tree is not copied for it.
     if (s.text.find(held->name) == std::string::npos && s.text.find("\\u") == std::string::npos) continue;
     for (InputCaveat& caveat : held->ignored(s.document().written(), s.spec.roles).caveats)
-      s.doubts.push_back(std::move(caveat));
+      s.caveats.push_back(std::move(caveat));
   }
 }
 
@@ -216,12 +216,12 @@ bool Scenario::Expectations::breaks(std::string_view claim) const {
   return std::find(broken.begin(), broken.end(), claim) != broken.end();
 }
 
-bool Scenario::is_in_doubt(std::string_view claim) const {
+bool Scenario::has_caveat_about(std::string_view claim) const {
   // Objectives and deadlines are about what users get.
   const auto named = [&](const auto& entry) { return entry.claim == claim; };
   const bool about_health = std::any_of(expected.objectives.begin(), expected.objectives.end(), named) ||
                             std::any_of(expected.eventually.begin(), expected.eventually.end(), named);
-  return std::any_of(doubts.begin(), doubts.end(), [&](const InputCaveat& caveat) {
+  return std::any_of(caveats.begin(), caveats.end(), [&](const InputCaveat& caveat) {
     return caveat.all_claims || (caveat.health && about_health) ||
            std::find(caveat.claims.begin(), caveat.claims.end(), claim) != caveat.claims.end();
   });

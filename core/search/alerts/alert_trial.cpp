@@ -53,7 +53,7 @@ bool AlertTrial::play(std::uint64_t events) {
 void AlertTrial::take_health() {
   const World& world = run_.world();
   // Requests that are not simulated are in no metric, so they are no outage that a rule could miss.
-  std::vector<InputCaveat> caveats = scenario_.doubts;
+  std::vector<InputCaveat> caveats = scenario_.caveats;
   for (InputCaveat& caveat : caveats)
     if (caveat.reason == kBlockedRequests) caveat.reason.clear();
   RunHealth& health =

@@ -218,7 +218,7 @@ void ControlRuns::check_page(Time now, OutageTimeline& outage) {
 }
 
 void ControlRuns::apply_doubts(AlertReport& report) const {
-  for (const InputCaveat& doubt : scenario_.doubts) {
+  for (const InputCaveat& doubt : scenario_.caveats) {
     if (std::count(doubt.claims.begin(), doubt.claims.end(), alerting::kPaged.name) == 0) continue;
     for (OutageTimeline& outage : report.outages) {
       if (outage.firing == kForever || outage.verdict == OutageTimeline::Verdict::unknown) continue;

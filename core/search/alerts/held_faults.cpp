@@ -20,7 +20,7 @@ Expected<Scenario> load_with_fault(const drill::Script& script, const DrillFault
   auto loaded = drill::load_with(script, fault, options);
   // The plan has dealt with the other caveats.
   if (auto* scenario = std::get_if<Scenario>(&loaded))
-    std::erase_if(scenario->doubts, [](const InputCaveat& doubt) {
+    std::erase_if(scenario->caveats, [](const InputCaveat& doubt) {
       return std::count(doubt.claims.begin(), doubt.claims.end(), alerting::kPaged.name) == 0;
     });
   return loaded;

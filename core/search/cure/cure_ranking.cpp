@@ -240,7 +240,7 @@ const TrialResult& CureSearch::unchanged(const TrialResult& result) const {
 bool CureSearch::is_unproven(const TrialResult& result) const {
   if (result.health != HealthStatus::unknown || unchanged(result).health == HealthStatus::unknown) return false;
   const auto about_health = [](const InputCaveat& caveat) { return caveat.health; };
-  return stuck(result) > 0 || std::none_of(scenario_.doubts.begin(), scenario_.doubts.end(), about_health);
+  return stuck(result) > 0 || std::none_of(scenario_.caveats.begin(), scenario_.caveats.end(), about_health);
 }
 
 bool CureSearch::is_saved(const TrialResult& result) const {
@@ -248,7 +248,7 @@ bool CureSearch::is_saved(const TrialResult& result) const {
   if (!result.broken.empty() || !result.stopped.empty()) return false;
   // Caveats about the input leave claims undecided in every run. They are told once, before the cures.
   const auto was_undecided = [&](const std::string& claim) {
-    return scenario_.is_in_doubt(claim) ||
+    return scenario_.has_caveat_about(claim) ||
            std::find(first.undecided.begin(), first.undecided.end(), claim) != first.undecided.end();
   };
   return std::all_of(result.undecided.begin(), result.undecided.end(), was_undecided) && removes_problem(result);

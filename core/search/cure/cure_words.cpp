@@ -151,7 +151,7 @@ std::vector<const Tried*> changes_in_order(const CureSearch& search) {
 std::string how_to_apply(const CureSearch& search, const Tried& t, const std::string& what, bool is_best) {
   std::string text;
   if (is_best && t.unproven > 0)
-    for (const InputCaveat& caveat : search.cured(t).doubts)
+    for (const InputCaveat& caveat : search.cured(t).caveats)
       text += "    With it, this could still change the answer: " + on_one_line(caveat.text) + '\n';
   text += lines_text(t.candidate, is_best);
   return text + fmt::format("    netsplit run {} --seed {}{}\n", what, search.scenario().seed,

@@ -142,7 +142,7 @@ std::vector<InputCaveat> caveats_of(const Script& script, const Scenario& withou
       all.steps.insert(all.steps.end(), fault.steps.begin(), fault.steps.end());
   const auto loaded = load_with(script, all);
   const auto* scenario = std::get_if<Scenario>(&loaded);
-  return (scenario ? *scenario : without_faults).doubts;
+  return (scenario ? *scenario : without_faults).caveats;
 }
 
 void add_caveats(std::span<const InputCaveat> caveats, DrillSetup& setup) {
@@ -237,7 +237,7 @@ class SystemPlanner {
     const Scenario whole = *load(setup);
     families_ = owners_in(whole.spec);
     for (const Drill* family : families_)
-      if (family->review) family->review(whole.spec, whole.doubts, setup);
+      if (family->review) family->review(whole.spec, whole.caveats, setup);
     system_.model = setup.model;
     system_.inventory = std::move(setup.inventory);
     for (const std::string& sentence : setup.left_out) add_once(plan_.left_out, sentence);
@@ -246,7 +246,7 @@ class SystemPlanner {
     plan_.thresholds.insert(plan_.thresholds.end(), setup.thresholds.begin(), setup.thresholds.end());
     if (system_.is_given || families_.empty() || !families_[0]->split) return add_slice({}, std::move(setup));
 
-    add_caveats(whole.doubts, setup);
+    add_caveats(whole.caveats, setup);
     const std::vector<DrillSlice> slices = families_[0]->split(whole.spec, setup);
     plan_.add(remarks_of(setup));
     system_.slice_for_pages = setup.slice_for_pages;

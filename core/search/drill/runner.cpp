@@ -68,7 +68,7 @@ bool has_recovered(const RunHealth& health) {
 /// Caveats are reported once for the whole drill, so they must not make each run unknown.
 Expected<Scenario> without_caveats(Expected<Scenario> loaded, bool for_pages = false) {
   if (auto* scenario = std::get_if<Scenario>(&loaded))
-    std::erase_if(scenario->doubts,
+    std::erase_if(scenario->caveats,
                   [&](const InputCaveat& caveat) { return !for_pages || !is_only_about_pages(caveat); });
   return loaded;
 }
@@ -160,7 +160,7 @@ std::string page_words(const search::AlertResult& alerts, Time fault) {
 }
 
 RunResult wait_for_page(const Scenario& scenario, Time fault, bool (*stop)()) {
-  if (!scenario.doubts.empty()) return {.unknown = {{scenario.doubts[0].text}}};
+  if (!scenario.caveats.empty()) return {.unknown = {{scenario.caveats[0].text}}};
   search::AlertTrial trial(scenario, {}, std::nullopt);
   while (!trial.advance(kEventsBetweenStops))
     if (stop && stop()) return {};

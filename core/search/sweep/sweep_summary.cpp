@@ -143,7 +143,7 @@ SweepSummary::SweepSummary(const SweepHeader& header) : header_(header) {
     const Scenario scenario = std::get<Scenario>(header.plan.scenario_of(i));
     Variant& variant = variants_.emplace_back();
     variant.expected = scenario.expected;
-    variant.caveats = scenario.doubts;
+    variant.caveats = scenario.caveats;
     if (const auto& script = scenario.spec.script; !script.empty() && script.front().at >= scenario.until)
       variant.late_fault = script.front().at;
     variant.values.resize(header.figures.size());

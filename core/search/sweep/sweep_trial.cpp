@@ -38,7 +38,7 @@ TrialResult SweepTrial::result() const {
     result.also_held.emplace_back(checkers::kLinearizability.name);
   for (const LevelVerdict& level : trial_.levels())
     if (level.answer == checkers::Answer::holds) result.also_held.push_back(level.claim);
-  std::erase_if(result.also_held, [&](const std::string& claim) { return scenario_.is_in_doubt(claim); });
+  std::erase_if(result.also_held, [&](const std::string& claim) { return scenario_.has_caveat_about(claim); });
   result.has_health = true;
   result.health = trial_.health().status;
   result.bad_for = trial_.health().bad_for();

@@ -213,7 +213,7 @@ TEST_CASE("a time interval is a caveat about pages", "[alertmanager]") {
   const auto loaded = load_scenario(scenario_text(1, R"("alertmanager": ["receivers: [{name: r}]",
     "time_intervals: [{name: night}]", "route: {receiver: r, routes: [{mute_time_intervals: [night]}]}"])"),
                                     "night");
-  const std::vector<InputCaveat>& caveats = std::get<Scenario>(loaded).doubts;
+  const std::vector<InputCaveat>& caveats = std::get<Scenario>(loaded).caveats;
   REQUIRE(caveats.size() == 1);
   CHECK(caveats[0].claims == std::vector<std::string>{"Paged"});
 }

@@ -122,10 +122,10 @@ TEST_CASE("a step's bad options are refused with their place, and without their 
 }
 
 TEST_CASE("a line of a step that is not modelled is a caveat if it could change the answer", "[kafka][publish]") {
-  CHECK(MixedRun(publishing(R"(, "properties": "compression.type=lz4")")).scenario().doubts.empty());
+  CHECK(MixedRun(publishing(R"(, "properties": "compression.type=lz4")")).scenario().caveats.empty());
   const MixedRun run(publishing(R"(, "properties": "partitioner.class=Mine")", 15, {}, kContainer));
-  REQUIRE(run.scenario().doubts.size() == 1);
-  CHECK_THAT(run.scenario().doubts[0].text, ContainsSubstring("partitioner.class is not modelled"));
+  REQUIRE(run.scenario().caveats.size() == 1);
+  CHECK_THAT(run.scenario().caveats[0].text, ContainsSubstring("partitioner.class is not modelled"));
 }
 
 TEST_CASE("a step's acks=1 loses a record, and the remedy changes its properties", "[kafka][publish]") {

@@ -226,7 +226,7 @@ TEST_CASE("the comments of earlier releases are read as notes, and an import wri
   add_notes(migrated, {});
   CHECK(json_of(migrated.scenario.at("/nodes/1/config/properties")) == R"(["# mine"])");
   CHECK(notes_of(property_readers(migrated.scenario)[1].config) == notes);
-  CHECK(scenario_of(text_of(migrated)).doubts == scenario_of(released).doubts);
+  CHECK(scenario_of(text_of(migrated)).caveats == scenario_of(released).caveats);
   CHECK(with_file("node.id=1\nacks=0").text.find("\"#") == std::string::npos);
 }
 

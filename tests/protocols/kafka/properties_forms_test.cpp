@@ -23,7 +23,7 @@ struct Read {
     if (const auto* failed = std::get_if<ImportError>(&result)) FAIL(failed->error.line());
     for (const std::string& line : std::get<Imported>(result).lines()) assumed += line + "\n";
     scenario = lab::scenario_of(text_of(std::get<Imported>(result)));
-    for (const InputCaveat& caveat : scenario.doubts)
+    for (const InputCaveat& caveat : scenario.caveats)
       if (caveat.all_claims) caveats += caveat.text + "\n";
     CHECK(scenario.text.find("hunter2") == std::string::npos);
   }

@@ -39,7 +39,7 @@ std::string caveats_of(const std::string& manifests) {
   CHECK_THAT(text, !ContainsSubstring("hunter2"));
   const Scenario scenario = std::get<Scenario>(load_scenario(text, "imported"));
   std::string all;
-  for (const InputCaveat& caveat : scenario.doubts) all += caveat.text + '\n';
+  for (const InputCaveat& caveat : scenario.caveats) all += caveat.text + '\n';
   return all;
 }
 
@@ -158,7 +158,7 @@ TEST_CASE("a well-known image is the same in every registry, and only the offici
 TEST_CASE("a stored scenario with a note that is no longer written opens", "[kubernetes]") {
   std::string text = printed(std::get<Imported>(imported(pod("image: app, imagePullPolicy: Never"))).scenario);
   text.replace(text.find("never pulls"), std::string_view("never pulls").size(), "uses the API");
-  CHECK(std::get<Scenario>(load_scenario(text, "stored")).doubts.empty());
+  CHECK(std::get<Scenario>(load_scenario(text, "stored")).caveats.empty());
 }
 
 TEST_CASE("what is assumed of a hook and of a Job is said, and a Job's short deadline is a caveat", "[kubernetes]") {

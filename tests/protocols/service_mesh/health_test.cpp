@@ -46,7 +46,7 @@ void check_cured(const Shop& shop, std::string_view cause, std::string_view reme
 }  // namespace
 
 TEST_CASE("a rule for a Service that no node belongs to makes health unknown", "[service_mesh]") {
-  const auto caveats = [](const std::string& object) { return loaded_or_fail(Shop{.mesh = object}.text()).doubts; };
+  const auto caveats = [](const std::string& object) { return loaded_or_fail(Shop{.mesh = object}.text()).caveats; };
   CHECK(caveats(api_route(R"("timeout": "1s")")).empty());
   const auto route = caveats(object(
       "VirtualService", "r", R"("hosts": ["reviews"], "http": [{"route": [{"destination": {"host": "reviews"}}]}])"));

@@ -132,7 +132,7 @@ TEST_CASE("a missing subset is the first warning, in either order of the files",
       {"route": [{"destination": {"host": "a.far.svc.cluster.local"}}], "match": [{"uri": {"prefix": "/far"}}]},
       {"route": [{"destination": {"host": "api", "subset": "v3"}}]}])");
   for (const std::vector<std::string>& files : {std::vector{app, route}, {route, app}})
-    CHECK(mentions(loaded_or_fail(scenario_of(files)).doubts.at(0).text, "defines the subset \"v3\""));
+    CHECK(mentions(loaded_or_fail(scenario_of(files)).caveats.at(0).text, "defines the subset \"v3\""));
 }
 
 TEST_CASE("the cause of a hidden subset names exportTo", "[service_mesh]") {

@@ -157,7 +157,7 @@ TEST_CASE("without clients, or with input that is not understood, there is no al
       why(loaded(R"({"version": 1, "until": "2s", "nodes": [{"name": "s1..s3", "role": "raft.server"}]})"));
   CHECK((idle.starts_with("Health is unknown") && !has(idle, "Nothing is wrong")));
   Scenario flagged = group_of("raft.server", 3, "");
-  flagged.doubts.push_back({.text = "line 3 is not understood", .all_claims = true});
+  flagged.caveats.push_back({.text = "line 3 is not understood", .all_claims = true});
   const std::string text = why(flagged);
   CHECK((text.starts_with("This could change the answer") && has(text, "line 3") && !has(text, "Nothing is wrong")));
 }

@@ -239,7 +239,7 @@ void OpenRun::follow_health() {
   const HealthKey key{changes_, timeline().recorder().end(), timeline().furthest()};
   const bool new_anomalies = judge_->find_anomalies(world());
   if (std::exchange(health_key_, key) == key && !new_anomalies) return;
-  health_ = timeline().health(scenario().doubts);
+  health_ = timeline().health(scenario().caveats);
   for (const checkers::AllowedAnomaly& anomaly : judge_->anomalies()) {
     const Record* answer = timeline().recorder().find(anomaly.seen);
     add_anomaly(health_, anomaly, answer ? answer->time : Time{}, answer ? answer->node : kNobody);

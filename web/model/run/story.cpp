@@ -214,7 +214,7 @@ std::string why_unknown(const search::RunFinding& finding, const Timeline& timel
                         const StoreJudge& store) {
   using Rule = search::RunFinding::Rule;
   if (finding.rule == Rule::input_not_modelled) {
-    std::string caveat = one_line(scenario.doubts.front().text, 300);
+    std::string caveat = one_line(scenario.caveats.front().text, 300);
     if (!caveat.ends_with('.') && !caveat.ends_with('?')) caveat += '.';
     return trf("No claim is broken, but this could change the answer: {}", caveat);
   }

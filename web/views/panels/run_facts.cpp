@@ -53,7 +53,7 @@ void open_row(const PanelContext& context, std::string_view claim, std::string_v
 /// A claim's row. Broken, it says why, and a click goes to where it was seen.
 void claim_row(const PanelContext& context, std::string_view claim, const std::string& why, RecordId seen) {
   const bool holds = why.empty();
-  if (holds && context.scenario.is_in_doubt(claim))
+  if (holds && context.scenario.has_caveat_about(claim))
     return open_row(context, claim, tr("A line of your files could change whether this holds."));
   icon_row(context, holds ? ICON_CHECK : ICON_TRIANGLE_ALERT, context.ui.theme.tone(holds ? Tone::good : Tone::bad),
            title_case(claim), holds ? context.colours().text : context.ui.theme.tone(Tone::bad));
@@ -71,8 +71,8 @@ void draw_fact_list(const PanelContext& context, std::string_view title, std::sp
 }
 
 void draw_caveats(const PanelContext& context) {
-  if (!context.scenario.doubts.empty()) heading(context.ui, tr("Warnings about your files"));
-  for (const InputCaveat& caveat : context.scenario.doubts)
+  if (!context.scenario.caveats.empty()) heading(context.ui, tr("Warnings about your files"));
+  for (const InputCaveat& caveat : context.scenario.caveats)
     paragraph(context.ui, context.fonts().regular14, context.ui.theme.tone(Tone::waiting), caveat.text);
 }
 

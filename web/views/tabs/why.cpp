@@ -273,7 +273,7 @@ void WhyView::draw_explanations(const PanelContext& context) {
       paragraph(context.ui, context.fonts().regular14, context.colours().text, with_plain_times(line));
   };
   // The panel is low, so the explanations come first, unless the input is in doubt.
-  const bool verdict_first = !context.scenario.doubts.empty();
+  const bool verdict_first = !context.scenario.caveats.empty();
   if (verdict_first) draw_verdict();
   std::size_t number = 0;
   std::set<std::string> linked;

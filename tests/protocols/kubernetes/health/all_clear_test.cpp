@@ -28,7 +28,7 @@ Settings without_clients(Settings settings) {
 
 std::string caveats_with(const Settings& settings) {
   std::string lines;
-  for (const InputCaveat& caveat : cases::load_case(kWeb, settings).doubts) lines += caveat.text + '\n';
+  for (const InputCaveat& caveat : cases::load_case(kWeb, settings).caveats) lines += caveat.text + '\n';
   return lines;
 }
 

@@ -95,17 +95,17 @@ TEST_CASE("a cause names the field that decides", "[kubernetes][health]") {
 TEST_CASE("a pod that a real kubelet would not start is a caveat, also after the import", "[kubernetes][health]") {
   const auto caveat = [](const char* name) {
     const Scenario scenario = cases::load_case(name);
-    REQUIRE(scenario.doubts.size() == 1);
-    CHECK(scenario.doubts[0].health);
+    REQUIRE(scenario.caveats.size() == 1);
+    CHECK(scenario.caveats[0].health);
     CHECK_THAT(scenario.text, !ContainsSubstring("hunter2"));
-    return scenario.doubts[0].text;
+    return scenario.caveats[0].text;
   };
   CHECK_THAT(caveat("invalid_image.yaml"), ContainsSubstring("InvalidImageName"));
   CHECK_THAT(caveat("forbidden_root.yaml"), ContainsSubstring("runAsNonRoot"));
   CHECK_THAT(caveat("missing_item.yaml"), ContainsSubstring("which has no key \"b\""));
   CHECK_THAT(caveat("same_port.yaml"), ContainsSubstring("a port of another container"));
   for (const char* image : {"localhost:5000/a/b_c:V1.2", "Registry.example/web@sha256:0a1b", "nginx"})
-    CHECK(cases::load_case("invalid_image.yaml", {{"containers/0/image", image}}).doubts.empty());
+    CHECK(cases::load_case("invalid_image.yaml", {{"containers/0/image", image}}).caveats.empty());
 }
 
 TEST_CASE("manifests that the API server refuses have failed to start", "[kubernetes][health]") {
@@ -142,8 +142,8 @@ TEST_CASE("a command that sleeps delays a start or ends a container, also after 
 }
 
 TEST_CASE("an unused image is a caveat, and a repeated object gets a warning", "[kubernetes][health]") {
-  CHECK_THAT(cases::load_case("image_typo.json").doubts.at(0).text, ContainsSubstring("\"wbe\" of `images`"));
-  CHECK(cases::load_case("stateful_set_undo.json").doubts.empty());  // Only a command names its image.
+  CHECK_THAT(cases::load_case("image_typo.json").caveats.at(0).text, ContainsSubstring("\"wbe\" of `images`"));
+  CHECK(cases::load_case("stateful_set_undo.json").caveats.empty());  // Only a command names its image.
   const std::string once = cases::text_of("tests/protocols/kubernetes/health/cases/paused.yaml");
   const auto imported = import_file(kManifestImporter, cases::default_cluster(), once + "\n---\n" + once);
   CHECK_THAT(fmt::to_string(fmt::join(std::get<Imported>(imported).lines(), "\n")),

@@ -128,10 +128,10 @@ TEST_CASE("cured lessons raise no alarm", "[kubernetes][health]") {
 
 TEST_CASE("resolve_once in a pod is a caveat about health", "[kubernetes][health]") {
   const Scenario scenario = cases::load_case("sticky_connection.json");
-  REQUIRE(scenario.doubts.size() == 1);
-  CHECK(scenario.doubts[0].health);
-  CHECK_THAT(scenario.doubts[0].text, ContainsSubstring("resolve_once"));
-  CHECK(cases::load_case("sticky_connection.json", {{"resolve_once", "false"}}).doubts.empty());
+  REQUIRE(scenario.caveats.size() == 1);
+  CHECK(scenario.caveats[0].health);
+  CHECK_THAT(scenario.caveats[0].text, ContainsSubstring("resolve_once"));
+  CHECK(cases::load_case("sticky_connection.json", {{"resolve_once", "false"}}).caveats.empty());
 }
 
 }  // namespace

@@ -21,7 +21,7 @@ struct Run {
       : Run(load_scenario(R"({"version": 1, "seed": 3, "until": "60s", )" + nodes_and_faults + "}", "run")) {}
 
   RunVerdict verdict() const {
-    return with_health(judge(timeline, scenario, StoreJudge()), timeline.health(scenario.doubts), timeline);
+    return with_health(judge(timeline, scenario, StoreJudge()), timeline.health(scenario.caveats), timeline);
   }
   RunVerdict verdict_at(Time when) {
     timeline.seek(when);
@@ -151,7 +151,7 @@ TEST_CASE("A normal failover leaves the badge green") {
 
 TEST_CASE("Input that is not understood makes the verdict unknown") {
   Run run(kStoreOutage);
-  run.scenario.doubts.push_back({.text = "line 3: a setting that is not modelled", .health = true});
+  run.scenario.caveats.push_back({.text = "line 3: a setting that is not modelled", .health = true});
   const RunVerdict verdict = run.verdict_at(4 * kSecond);
   CHECK(verdict.tone == Tone::waiting);
   CHECK(verdict.sentence.find("line 3") != std::string::npos);
