@@ -42,10 +42,16 @@ test("the article downloads only the small player, and that once, unloads figure
   const first = await visit(0);
   await first.getByRole("switch").press("Enter");
   await first.locator("#lesson").getByText("Requests failed: 0.").waitFor({ state: "attached" });
+  const moment = () => page.frames()[1].evaluate(() => netsplitPage.probe("host")).then(({ playing, time_ms }) => ({ playing, time_ms }));
+  await page.frames()[1].evaluate(() => netsplitPage.call("netsplit_seek", 1500));
+  await page.frames()[1].waitForFunction(() => netsplitPage.probe("host").time_ms === 1500);
   await visit(9);
   await first.locator("html:not([data-ready])").waitFor({ state: "attached" });
+  await page.emulateMedia({ reducedMotion: "no-preference" }); // A figure that begins anew would play.
   await visit(0);
   await first.getByRole("switch", { checked: true }).waitFor({ state: "attached" });
+  await page.frames()[1].waitForFunction(() => netsplitPage.probe("host").time_ms === 1500);
+  assert.deepEqual(await moment(), { playing: false, time_ms: 1500 });
   assert.deepEqual(downloads.map((url) => /\w+\.wasm/.exec(url)[0]), ["player.wasm"]);
 });
 

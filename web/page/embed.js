@@ -145,13 +145,23 @@
   }
   addEventListener("message", receive);
 
-  // A figure's address holds its controls, so it can begin again when the reader comes back.
-  if (new URLSearchParams(location.search).get("view")?.startsWith("figure")) {
+  // A figure's address holds its controls, so it can begin again when the reader comes back. A paused one adds its moment.
+  const address = new URL(location.href);
+  if (address.searchParams.get("view")?.startsWith("figure")) {
+    const pausedAt = parseFloat(/&paused=([\d.]+)$/.exec(address.search)?.[1] ?? "");
+    const setQuery = (/** @type {string} */ end) =>
+      history.replaceState(history.state, "", location.search.replace(/&paused=[\d.]+$/, "") + end + location.hash);
+    if (isMoment(pausedAt)) {
+      netsplitPage.call("netsplit_seek", pausedAt); // It pauses a figure, too.
+      setQuery("");
+    }
     let inSight = true;
     new IntersectionObserver((changes) => { inSight = changes[changes.length - 1].isIntersecting; }, { rootMargin: "20px 0px 400px" })
       .observe(document.documentElement);
     window.netsplitUnload = () => {
       if (inSight) return;
+      const { playing, time_ms } = read();
+      if (!playing) setQuery(`&paused=${time_ms}`);
       window.netsplitModules = undefined;
       document.getElementById("canvas").getContext("webgl2")?.getExtension("WEBGL_lose_context")?.loseContext();
       location.reload();
