@@ -39,7 +39,7 @@ test("a visitor stops a moving system, crashes its leader, goes back, and sends 
   await press(page, (await probe(page, "nodes"))[old]);
   await until(page, (s) => s.selection === 1 && s.commands === 0, "the selection");
   await screenshot(page, "leader_selected");
-  await click(page, "node.crash");
+  await click(page, "verb.crash");
   await until(page, (s) => s.commands === 1, "the crash");
   assert.equal((await probe(page, "nodes"))[old].standing, "down");
   for (let i = 0; i < 12 && !(await leader(page)); i++) await scrubTo(page, 0.97);

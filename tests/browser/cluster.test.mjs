@@ -3,7 +3,7 @@ import { test } from "node:test";
 import assert from "node:assert/strict";
 import { setTimeout as pass } from "node:timers/promises";
 import { browser, open, screenshot } from "./harness.mjs";
-import { click, drop, idles, middle, probe, seen, settle, state, textFile, until, widget } from "./hands.mjs";
+import { click, drop, idles, middle, probe, seen, settle, showPicture, showTab, state, textFile, until, widget } from "./hands.mjs";
 
 const workload = (kind, name, replicas, cpu, memory) => ({
   apiVersion: "apps/v1", kind, metadata: { name },
@@ -43,6 +43,8 @@ async function openShop(t, options, nodes = 3, pods = 9) {
   await opened.page.evaluate(() => netsplitPage.probe("state").playing && netsplitPage.call("netsplit_ask", "play"));
   // The request toggles in the next frame, so a click on top of it would start the run again.
   await until(opened.page, (s) => !s.playing && !s.seeking, "standing still");
+  await showPicture(opened.page, "network");
+  await showTab(opened.page, "kubectl");
   await seek(opened.page, 50);
   return opened;
 }
@@ -104,7 +106,6 @@ test("on a phone the usual lines and the rows take a finger", async (t) => {
     await cdp.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
     await settle(page);
   };
-  await tap("tabs.kubectl");
   await tap("console.Nodes");
   await prints(page, /n1 +Ready/);
   await screenshot(page, "cluster_phone");

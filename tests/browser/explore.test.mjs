@@ -2,7 +2,7 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { open, screenshot } from "./harness.mjs";
-import { click, drop, probe, settle, textFile, until } from "./hands.mjs";
+import { click, drop, probe, settle, showTab, textFile, until } from "./hands.mjs";
 
 const scenario = JSON.stringify({
   version: 1, title: "A coordinator in a hurry", until: "20s", mutation: "miss_one",
@@ -24,9 +24,8 @@ test("somebody takes over, chooses what happens next, and is shown how a claim b
   const { page, errors } = await open(t, { hash: "" });
   await drop(page, { files: [textFile("hurry.json", scenario)] });
   await until(page, (s) => s.scenario === "hurry", "the scenario");
-  await click(page, "transport.start");
-  if (!("tabs.Explore" in await probe(page, "widgets"))) await click(page, "tabs.more");
-  await click(page, "tabs.Explore");
+  await page.keyboard.press("Home");
+  await showTab(page, "Explore");
   await screenshot(page, "explore_invitation");
   await click(page, "explore.take_over");
   const first = await whole(page, (v) => v.seated && !v.thinking, "the first outlook");

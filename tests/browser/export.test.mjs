@@ -3,11 +3,11 @@ import { test } from "node:test";
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { browser, open, screenshot, watching } from "./harness.mjs";
-import { click, drop, pause, probe, scrubTo, state, textFile, until, widget } from "./hands.mjs";
+import { click, drop, pause, probe, scrubTo, showTab, state, textFile, until, widget } from "./hands.mjs";
 
 // Opens the sheet, makes these choices, saves. Result: the file's name and its bytes.
 async function save(page, ...choices) {
-  await click(page, "top.export");
+  for (const id of ["top.menu", "menu.export"]) await click(page, id);
   for (const choice of choices) await click(page, `export.${choice}`);
   const saved = async () => {
     const [file] = await Promise.all([page.waitForEvent("download"), click(page, "export.save")]);
@@ -50,7 +50,7 @@ test("every kind of data is saved for the stretch that was chosen, and can be re
   await pause(page);
   await scrubTo(page, 0.6);
   const there = await scrubTo(page, 0.3);
-  await click(page, "top.export");
+  for (const id of ["top.menu", "menu.export"]) await click(page, id);
   await click(page, "export.perfetto");
   await screenshot(page, "export_sheet");
   await click(page, "export.close");
@@ -78,7 +78,7 @@ test("a PNG has the size that was chosen, and an SVG of the same moment looks li
   const { page, errors } = await open(t, { query: "scenario=raft/leader_crash", scale: 1, width: 1000, height: 640 });
   await pause(page);
   await scrubTo(page, 0.5);
-  await click(page, "tabs.Space-time");
+  await showTab(page, "Space-time");
   const [left, top, right, bottom] = await widget(page, "pane.stage");
   for (const part of ["main", "window"]) {
     const png = await save(page, "png", `part.${part}`, "size.1");
@@ -125,7 +125,7 @@ for (const card of [true, false]) test(`a film of a stretch plays as a video, an
   await pause(page);
   await scrubTo(page, 0.6);
   const there = await scrubTo(page, 0.4);
-  await click(page, "top.export");
+  for (const id of ["top.menu", "menu.export"]) await click(page, id);
   for (const choice of ["webm", "stretch.so_far", "lasts.5"]) await click(page, `export.${choice}`);
   await screenshot(page, "export_film_sheet");
   await click(page, "export.save");

@@ -3,7 +3,7 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { open, ready, screenshot } from "./harness.mjs";
-import { click, scrubTo, settle, state, until, widget } from "./hands.mjs";
+import { click, openPane, scrubTo, settle, state, until, widget } from "./hands.mjs";
 
 const provoke = (page, part, how) =>
   page.evaluate(([what, way]) => netsplitPage.call("netsplit_provoke", what, way), [part, how]);
@@ -16,6 +16,7 @@ const told = (errors) => {
 
 test("what divides by zero, aborts or throws is told in its place, and all else goes on", async (t) => {
   const { page, errors } = await open(t, { query: crash, reduced: true });
+  for (const pane of ["inspector", "lower"]) await openPane(page, pane);
   await provoke(page, "The inspector", "divides");
   await provoke(page, "Events", "aborts");
   await page.evaluate(() => { netsplitPage.setMirror = () => { throw new Error("the page's own fault"); }; });

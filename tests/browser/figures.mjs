@@ -7,7 +7,7 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { scenarioNames } from "../../web/toolchain/program.mjs";
 import { allCode, close, open, pageFolder, paintForNobody, pretendGraphicsCard, root, weigh } from "./browser.mjs";
-import { click, drop, idles, pause, probe, scrubTo, settle, state, textFile, until, widget } from "./hands.mjs";
+import { click, drop, idles, pause, probe, scrubTo, settle, showTab, state, textFile, until, widget } from "./hands.mjs";
 import { opensFigure, startPlayer } from "./players.mjs";
 import { firstVisits, readArticle } from "./slow_network.mjs";
 
@@ -346,7 +346,7 @@ const figures = {
     });
     for (const view of ["Events", "kubectl"]) {
       await atUpdate(async (page) => {
-        await click(page, `tabs.${view}`);
+        await showTab(page, view);
         const seen = await frames(page, 300);
         if ((await state(page)).time_ns > 150e9) throw new Error("the frames were too slow: the update may be over");
         report(`100 nodes, 1,000 pods replaced, stage and ${view}: a frame's own CPU`, seen.cpu, "ms", 8);
@@ -430,7 +430,7 @@ const figures = {
     await withPage(withCard, async (page) => {
       await run(page, "busy", busy);
       await playUntil(page, (s) => s.steps >= 1_000_000, "a million events", 300000);
-      await click(page, "tabs.Space-time");
+      await showTab(page, "Space-time");
       await click(page, "view.large");
       await page.waitForTimeout(1000);
       await click(page, "spacetime.fit");

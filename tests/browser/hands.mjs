@@ -95,6 +95,27 @@ export async function scrollTo(page, id) {
 
 export const click = async (page, id) => press(page, middle(await scrollTo(page, id)));
 
+// Opens the workbench's "lesson", "inspector" or "lower" pane, unless it is open.
+export async function openPane(page, pane) {
+  await settle(page);
+  const all = await probe(page, "widgets");
+  if (!all[`pane.${pane}`] && all[`foot.${pane}`]) await click(page, `foot.${pane}`);
+}
+
+// A view by the name on its tab. Where there is no room for that, it is in the list of the others.
+export async function showTab(page, name) {
+  await openPane(page, "lower");
+  if (!(await probe(page, "widgets"))[`tabs.${name}`]) await click(page, "tabs.more");
+  await click(page, `tabs.${name}`);
+}
+
+// The "diagram", "timeline", "network" or "parts".
+export async function showPicture(page, picture) {
+  await settle(page);
+  await page.evaluate((id) => netsplitPage.ask(id), `picture.${picture}`);
+  await until(page, (s) => s.picture === picture, `the picture "${picture}"`);
+}
+
 export async function drag(page, from, to) {
   await page.mouse.move(from.x, from.y);
   await seen(page);

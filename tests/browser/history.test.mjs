@@ -3,7 +3,7 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { open, screenshot } from "./harness.mjs";
-import { click, drop, pause, probe, scrubTo, settle, state, textFile, until, widget } from "./hands.mjs";
+import { click, drop, pause, scrubTo, settle, showTab, state, textFile, until, widget } from "./hands.mjs";
 
 test("operations are bars, a list, and lanes on a phone", async (t) => {
   const { page, errors } = await open(t, { query: "scenario=raft/leader_crash&view=history" });
@@ -20,8 +20,7 @@ test("operations are bars, a list, and lanes on a phone", async (t) => {
   await widget(page, "history.lane.0");
   await page.setViewportSize({ width: 390, height: 844 });
   await settle(page);
-  if (!("tabs.History" in await probe(page, "widgets"))) await click(page, "tabs.more");
-  await click(page, "tabs.History");
+  await showTab(page, "History");
   await settle(page);
   const [left, , right] = await widget(page, "history.lane.0");
   assert.ok(left >= 0 && right <= 390);

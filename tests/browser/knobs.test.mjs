@@ -3,7 +3,7 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { open, screenshot } from "./harness.mjs";
-import { click, pause, press, probe, scrubTo, seen, settle, state, until, widget } from "./hands.mjs";
+import { click, openPane, pause, press, probe, scrubTo, seen, settle, showPicture, state, until, widget } from "./hands.mjs";
 
 const attempts = "knob./nodes/1/config/steps/1/attempts";
 const made = (page) => until(page, (s) => !s.making && !s.seeking, "the run with the other setting");
@@ -24,6 +24,8 @@ test("a number is turned, the run is made anew in about a second, and both futur
   await pause(page);
   await scrubTo(page, 0.999);
   const before = await state(page);
+  await showPicture(page, "network");
+  await openPane(page, "inspector");
   const { shop } = await probe(page, "nodes");
   await press(page, shop);
   await click(page, attempts);

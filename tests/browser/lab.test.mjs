@@ -2,7 +2,7 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { open, screenshot } from "./harness.mjs";
-import { click, probe, until, widget } from "./hands.mjs";
+import { click, probe, showTab, until, widget } from "./hands.mjs";
 
 async function table(page, fits, what) {
   let last;
@@ -29,7 +29,7 @@ test("the gallery leads to the lab, where a choice changes the table", async (t)
 
 test("a scenario that compares nothing has no tab for it, and its text view offers each lie", async (t) => {
   const { page, errors } = await open(t, { query: "scenario=agreement/one_liar_among_four", reduced: true });
-  await widget(page, "tabs.Events");
+  await showTab(page, "Events");
   assert.deepEqual(Object.keys(await probe(page, "widgets")).filter((id) => /^tabs\.Side/.test(id)), []);
   await page.locator("button", { hasText: "Tell s2: stay silent" }).dispatchEvent("click");
   await until(page, (state) => state.commands === 1, "s2 is told");

@@ -6,7 +6,7 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { open, ready, screenshot } from "./harness.mjs";
-import { click, drop, press, probe, settle, state, textFile, until, widget } from "./hands.mjs";
+import { click, drop, openPane, press, probe, settle, state, textFile, until, widget } from "./hands.mjs";
 
 const crash = "scenario=raft/leader_crash";
 const elements = (page) => page.evaluate(() => [...document.querySelectorAll("#lesson > *")].map((e) => e.textContent));
@@ -139,6 +139,7 @@ test("on a phone the stage, the inspector and the lesson are tabs, and a lesson 
     Object.defineProperty(window, "localStorage", { get() { throw new DOMException("no", "SecurityError"); } });
   } });
   await screenshot(page, "phone");
+  await openPane(page, "lower");
   const all = await probe(page, "widgets");
   assert.ok(all["pane.stage"][2] <= 390 && all["pane.transport"][1] >= all["pane.stage"][3] - 1);
   if (!all["tabs.Inspect"]) await click(page, "tabs.more");

@@ -2,7 +2,7 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { open, screenshot } from "./harness.mjs";
-import { click, drop, idles, probe, textFile, until, widget } from "./hands.mjs";
+import { click, drop, idles, probe, showPicture, textFile, until, widget } from "./hands.mjs";
 
 const scenario = JSON.stringify({
   version: 1, until: "10s", network: { default: { latency: "2ms" } },
@@ -21,6 +21,7 @@ test("each replica has a row, which selects its node, and the text view tells it
   assert.deepEqual(await logs(), []);
   await drop(page, { files: [textFile("logs.json", scenario)] });
   await page.waitForFunction(() => document.getElementById("mirror").textContent.includes("b3"));
+  await showPicture(page, "network");
   await page.evaluate(() => netsplitPage.call("netsplit_ask", "seek.8000000000"));
   await until(page, (s) => s.time_ns === 8e9, "the moment");
   await widget(page, "diagram.text.orders-1");

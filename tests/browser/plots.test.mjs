@@ -3,7 +3,7 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { open, screenshot } from "./harness.mjs";
-import { click, idles, pause, probe, scrubTo, settle, widget } from "./hands.mjs";
+import { click, idles, pause, scrubTo, settle, showTab, widget } from "./hands.mjs";
 
 test("plots are saved as a table, a field is looked for by typing, and a phone shows them without drawing while the run stands still", async (t) => {
   const { page, errors } = await open(t, { query: "scenario=raft/leader_crash&view=plots" });
@@ -34,8 +34,7 @@ test("plots are saved as a table, a field is looked for by typing, and a phone s
 
   await page.setViewportSize({ width: 390, height: 844 });
   await settle(page);
-  if (!("tabs.Plots" in await probe(page, "widgets"))) await click(page, "tabs.more");
-  await click(page, "tabs.Plots");
+  await showTab(page, "Plots");
   await settle(page);
   const [left, , right] = await widget(page, "plot.0");
   assert.ok(left >= 0 && right <= 390);

@@ -15,7 +15,7 @@ test("home fills the window, and leads to the manual and the workbench", async (
   await (await opened).waitForURL("**/some/place/manual/index.html");
   await (await opened).close();
   await click(page, "gallery.close");
-  await widget(page, "tabs.Events");
+  await widget(page, "top.edit");
   await drop(page, { files: [textFile("compose.yaml", "services:\n  web:\n    image: nginx\n")] });
   await until(page, (s) => s.drawing, "the drawing of a Compose file");
 });
@@ -43,7 +43,7 @@ test("a lesson's address opens the lesson, and its link and embed open the step 
   await ready(other);
   assert.equal(await heading(other), second);
   await click(other, "top.workbench");
-  await widget(other, "tabs.Events");
+  await widget(other, "top.edit");
   assert.deepEqual(errors, []);
 });
 

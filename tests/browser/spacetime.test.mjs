@@ -3,7 +3,7 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { look, open, screenshot } from "./harness.mjs";
-import { click, middle, pause, press, probe, scrubTo, settle, state, until, widget } from "./hands.mjs";
+import { click, middle, pause, press, probe, scrubTo, settle, showTab, state, until, widget } from "./hands.mjs";
 
 const view = (page) => probe(page, "view");
 
@@ -22,7 +22,7 @@ test("the diagram draws the run, the wheel zooms it, clicks light up a past and 
   const { page, errors } = await open(t, { query: "scenario=raft/leader_crash" });
   await pause(page);
   await scrubTo(page, 0.3);
-  await click(page, "tabs.Space-time");
+  await showTab(page, "Space-time");
   await click(page, "view.large");
   await page.mouse.move(5, 300);
   await untilView(page, (v) => v.messages?.length > 3 && v.height > 400, "the diagram");

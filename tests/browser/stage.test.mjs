@@ -2,7 +2,7 @@
 // read through netsplitPage.probe. What each gesture and key means is tested in tests/web/views/scene, without a browser.
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import { middle, pause as standStill, probe, seen, settle, state, until as untilState, widget } from "./hands.mjs";
+import { middle, openPane, pause as standStill, probe, seen, settle, showPicture, state, until as untilState, widget } from "./hands.mjs";
 import { browser, open, screenshot } from "./harness.mjs";
 
 // Waits until `read` gives something that fits; the error tells what it gave last.
@@ -68,6 +68,7 @@ async function pinch(page, send) {
 test("fingers on a phone: one moves the picture, two enlarge it, a tap selects, a long press opens the menu, and its lines act", async (t) => {
   const { page, errors, send, tap, tapOn } = await openPhone(t, { query: "scenario=raft/leader_crash" });
   await pause(page);
+  await tapOn("picture.network");
   const nodes = await probe(page, "nodes");
 
   const stage = await widget(page, "pane.stage");
@@ -110,6 +111,8 @@ test("fingers on a phone: one moves the picture, two enlarge it, a tap selects, 
 test("without a mouse: to a node and into its menu, and what is done is told beside the picture; the mouse explains a term", async (t) => {
   const { page, errors } = await open(t, { query: "scenario=raft/leader_crash" });
   await pause(page);
+  await showPicture(page, "network");
+  await openPane(page, "inspector");
   const status = () => page.textContent("#status");
   await page.keyboard.press("F6", { delay: 60 });
   await untilState(page, (s) => s.selection === 1, "the first node");

@@ -7,7 +7,7 @@ import { deflateRawSync, inflateRawSync } from "node:zlib";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { open, root, screenshot } from "./harness.mjs";
-import { click, drop, paste, pause, press, probe, scrubTo, settle, state, textFile, until, widget } from "./hands.mjs";
+import { click, drop, paste, pause, press, probe, scrubTo, settle, showTab, state, textFile, until, widget } from "./hands.mjs";
 
 const unpack = (fragment) => JSON.parse(inflateRawSync(Buffer.from(fragment.replace(/^.*#?v1\./, ""), "base64url")).toString());
 const pack = (json) => "v1." + deflateRawSync(Buffer.from(JSON.stringify(json))).toString("base64url");
@@ -96,7 +96,7 @@ test("what comes as a link, as a file or as text is opened or refused in words, 
   await until(page, (s) => s.selection === 1, "the selection");
   await page.keyboard.press("c");
   assert.equal((await until(page, (s) => s.commands === 1, "the crash")).branches, 1);
-  await click(page, "tabs.Faults");
+  await showTab(page, "Faults");
   await widget(page, "faults.branch.0");
   await screenshot(page, "branches");
   await click(page, "faults.branch.0");

@@ -80,7 +80,7 @@ async function goOnAndBack(page, before) {
   assert.deepEqual(await work(page), before);
   assert.equal(await page.isHidden("#switching"), true);
   await click(page, "top.workbench");
-  await widget(page, "tabs.Events");
+  await widget(page, "top.edit");
   await ask(page, "undo");
   await until(page, (s) => s.commands === before.commands - 1, "undoing the player's crash");
   await page.goBack();

@@ -3,7 +3,7 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { open, screenshot } from "./harness.mjs";
-import { click, middle, pause, press, probe, scrubTo, settle, state, widget } from "./hands.mjs";
+import { click, middle, pause, press, probe, scrubTo, settle, showTab, state, widget } from "./hands.mjs";
 
 const rows = async (page, what) =>
   Object.entries(await probe(page, "widgets")).filter(([id]) => id.startsWith(`traces.${what}.`));
@@ -26,8 +26,7 @@ test("a request's waterfall, a search by typing that does not drive the run, and
   await screenshot(page, "traces_nothing_fits");
   await page.setViewportSize({ width: 390, height: 844 });
   await settle(page);
-  if (!("tabs.Traces" in await probe(page, "widgets"))) await click(page, "tabs.more");
-  await click(page, "tabs.Traces");
+  await showTab(page, "Traces");
   await settle(page);
   await widget(page, "traces.back");
   await screenshot(page, "traces_phone");

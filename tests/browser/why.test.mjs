@@ -41,8 +41,8 @@ test("Why marks an overloaded service among the parts, on the stage and in the t
   await page.waitForFunction(() => document.getElementById("mirror").textContent.includes("Cause: out of CPU (api)."));
   await screenshot(page, "why_parts");
 
-  await click(page, "parts.nodes");
-  await widget(page, "stage.parts");
+  await click(page, "picture.network");
+  await widget(page, "stage.name.api");
   assert.equal(await nearestNode(page, cause), "api");
   await screenshot(page, "why_stage");
 

@@ -118,7 +118,11 @@ class Studio {
 
   void shoot_steps() {
     for (const int step : options_.steps) {
-      open({}, options_.phone ? ImVec2{390, 844} : ImVec2{1100, 640}, step);
+      open({}, options_.phone ? ImVec2{390, 844} : step == 0 ? ImVec2{1280, 800} : ImVec2{1100, 640}, step);
+      for (const std::string& moment : options_.moments) {
+        camera_->seek_to(parse_duration(moment).value_or(Time{}));
+        camera_->settle();
+      }
       shoot(fmt::format("step {}", step));
     }
   }

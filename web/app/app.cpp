@@ -236,6 +236,7 @@ ActionContext App::here() const {
                         .futures = &session_.futures,
                         .wrong = run.verdict().tone == Tone::bad,
                         .picture = screen.picture_in_words(),
+                        .pictures = screen.pictures(),
                         .hides_cause = session_.activities.is_game()};
   for (const Feature* feature : session_.features) feature->offer_in(context);
   return context;

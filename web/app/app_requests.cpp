@@ -18,9 +18,9 @@ bool can_pass_pending_setting(const Request& asked) {
     return show->sheet == Sheet::none || show->sheet == Sheet::gallery || show->sheet == Sheet::about ||
            show->sheet == Sheet::palette || show->sheet == Sheet::fresh;
   return is_one_of<PlayPause, Seek, SeekRecord, Step, ToStart, ToLiveEdge, ToFirstFault, Slider, Faster, Slower,
-                   SelectNode, FollowMessage, ChangeSetting, TogglePane, ShowView, Compare, ResizeLower, ToggleTheme,
-                   TextSize, TogglePresenting, DismissNotice, DismissFirstSteps, OpenManual, OpenTextView, Work, Copy,
-                   SaveText, Open, OpenFile, OpenSample, NewSystem, Turn, Undo>(asked);
+                   SelectNode, FollowMessage, ChangeSetting, TogglePane, ShowView, ShowPicture, Compare, ResizeLower,
+                   ToggleTheme, TextSize, TogglePresenting, DismissNotice, DismissFirstSteps, OpenManual, OpenTextView,
+                   Work, Copy, SaveText, Open, OpenFile, OpenSample, NewSystem, Turn, Undo>(asked);
 }
 
 }  // namespace

@@ -33,9 +33,14 @@ bool Controls::handle_screen(const Request& asked) {
     session_.sheets.show(*sheet);
     return true;
   }
-  return dispatch(
+  const bool handled = dispatch(
       asked, [&](const ChangeSetting& r) { screen_.change_setting(r.node); },
       [&](const TogglePane& r) { screen_.toggle(r.pane); },
+      [&](const ShowPicture& r) {
+        // Only the network follows a message, and it does so while that is selected.
+        if (screen_.stage().followed() != kNoRecord) run_.selection().clear();
+        screen_.show_picture(r.picture);
+      },
       [&](const ResizeLower& r) { screen_.resize_lower(r.height); },
       [&](const ShowView& r) {
         const std::size_t slash = r.id.find('/');
@@ -45,6 +50,8 @@ bool Controls::handle_screen(const Request& asked) {
       },
       [&](const DismissNotice&) { session_.notifier.dismiss(); },
       [](const Work&) {});  // Any request brings another frame.
+  if (is_one_of<TogglePane, ShowView>(asked)) screen_.keep_panes();
+  return handled;
 }
 
 bool Controls::handle_page(const Request& asked) {

@@ -240,11 +240,6 @@ bool Opener::open_text(std::string_view text, std::string_view name) {
     session_.screen.open_view(kLabView);
     session_.screen.resize_lower(std::max(session_.screen.choice().lower_height, kRoomForLab));
   }
-  if (session_.tutor.lesson().lesson() && name != default_scenario()) session_.screen.offer_lesson();
-  // On a phone it shares its place with the views, and comes first unless the address names one.
-  if (session_.screen.phone() && session_.tutor.lesson().lesson() && !session_.options.embed &&
-      session_.options.view.empty())
-    session_.screen.open_view(kLessonView);
   if (session_.options.embed) begin_view_of_address();
   return true;
 }

@@ -91,7 +91,8 @@ std::string App::probe(std::string_view what) const {
     json.put("commands", t.commands().size()).put("branches", t.branches().size());
     json.put("in_flight", t.world().packets_in_flight()).put("stopped", t.stopped_because().has_value());
     json.put("thinned", t.recorder().detailed_from() > 0).put("selection", run.selection().what.index());
-    json.put("verdict", run.verdict().sentence);
+    json.put("verdict", run.verdict().sentence).put("sentence", session_.screen.sentence());
+    json.put("picture", session_.screen.picture_id());
     json.put("notice", notice ? notice->title + " " + notice->path + " " + notice->text : "");
     json.put("hint", session_.tutor.first_steps().words(lessons_.reader())).put("dark", session_.theme.dark);
     put_number(json, "speed", run.playback().speed()).put("sheet", static_cast<int>(session_.sheets.shown()));

@@ -1,10 +1,8 @@
 #include "web/app/screen.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
-#include <charconv>
 #include <cmath>
+#include <utility>
 
 #include "core/lesson/moves.h"
 #include "core/scenario/document/document.h"
@@ -15,6 +13,8 @@
 #include "web/views/common/fault_boundary.h"
 #include "web/views/common/withheld_verdict.h"
 #include "web/views/figure/figure_view.h"
+#include "web/views/panels/foot_bar.h"
+#include "web/views/panels/headline_bar.h"
 #include "web/views/panels/notice.h"
 #include "web/views/panels/top_bar.h"
 #include "web/views/panels/transport.h"
@@ -25,11 +25,6 @@ namespace {
 constexpr float kFirstSteps = 52;        ///< height of the first hint's strip
 constexpr float kDashboardShare = 0.5f;  ///< of the window's height, when the dashboard is asked for
 constexpr float kWhyShare = 0.36f;       ///< likewise, so that a period shows down to its fix
-// Bits of a link's panes.
-constexpr int kShowsParts = 16;
-constexpr int kShowsNodes = 32;
-constexpr int kHidesDiagram = 64;
-constexpr int kShowsTimeline = 128;
 
 /// Returns where the stage may begin below it.
 float draw_way_to_parts(const PanelContext& context, Rect rect) {
@@ -47,13 +42,18 @@ bool is_shown_as_parts(const Scenario& scenario) {
   return scenario.view.layout == "parts" || scenario.document().written("/nodes/0/position");
 }
 
-Screen::Screen(const AppOptions& options, Platform& platform) : options_(options), no_tools_(platform) {
+Screen::Screen(const AppOptions& options, Platform& platform)
+    : options_(options), platform_(platform), no_tools_(platform) {
   names_.push_back({kStageView, tr("Stage")});
   names_.insert(names_.end(), views_.begin(), views_.end());
   names_.push_back({kLessonView, tr("Lesson")});
   choice_.embed = options.embed;
   choice_.controls = controls_called(options.controls).value_or(EmbedControls::min);
+  if (!options.embed) open_kept_panes();
   choose(options.view);
+  // An address may name a view.
+  if (!options.embed && options.view != kStageView && options.view != kLessonView && is_view(options.view))
+    choice_.lower = true;
   choice_.large = options.embed && options.view != kStageView && is_view(options.view);
 }
 
@@ -87,19 +87,23 @@ bool Screen::is_view(std::string_view id) const {
 }
 
 void Screen::toggle(request::Pane pane) {
-  if (pane == request::Pane::diagram || pane == request::Pane::timeline) {
-    const StageStrip asked = pane == request::Pane::diagram ? StageStrip::of_family : StageStrip::timeline;
-    const StageStrip otherwise = pane == request::Pane::diagram ? StageStrip::none : StageStrip::of_family;
-    choice_.strip = choice_.strip == asked ? otherwise : asked;
+  using request::Pane;
+  if (pane == Pane::parts) return show_picture(choice_.parts ? StagePicture::network : StagePicture::parts);
+  if (choice_.is_workbench() && phone() && pane != Pane::large) {
+    choice_.lower = pane != Pane::lower || !choice_.lower;
+    if (pane != Pane::lower) choose(pane == Pane::lesson ? kLessonView : kInspectorView);
+    if (pane == Pane::lower && !chosen_view()) tab_ = 0;
     return;
   }
-  bool& shown = pane == request::Pane::lesson      ? choice_.lesson
-                : pane == request::Pane::inspector ? choice_.inspector
-                : pane == request::Pane::large     ? choice_.large
-                : pane == request::Pane::parts     ? choice_.parts
-                                                   : choice_.lower;
+  if (choice_.is_workbench() && choice_.large && pane == Pane::lower) {
+    choice_.large = choice_.lower = false;
+    return;
+  }
+  bool& shown = pane == Pane::lesson      ? choice_.lesson
+                : pane == Pane::inspector ? choice_.inspector
+                : pane == Pane::large     ? choice_.large
+                                          : choice_.lower;
   shown = !shown;
-  offers_parts_ = offers_parts_ || choice_.parts;
 }
 
 /// Depends on the width and the text, never on the height: the page around an embed sets the height from it.
@@ -142,11 +146,15 @@ void Screen::open_view(std::string_view id) {
     if (step_view_in_front_) show_step_view(id);
     return;
   }
+  if (!options_.embed && !phone() && (id == kLessonView || id == kInspectorView)) {
+    (id == kLessonView ? choice_.lesson : choice_.inspector) = true;
+    return;
+  }
   choose(id);
   if (options_.embed) choice_.large = id != kStageView;
   choice_.step_view = false;
   step_view_ = {};
-  choice_.lower = true;
+  choice_.lower = id != kStageView || (choice_.lower && !phone());
 }
 
 void Screen::tell_view(std::string_view id, std::string_view what) {
@@ -162,6 +170,9 @@ void Screen::open_view_of_files(std::string_view id) {
 void Screen::begin_run(const Scenario& scenario) {
   show_parts(is_shown_as_parts(scenario));
   inspector_ = Inspector();
+  verbs_.put_away();
+  pictures_.clear();
+  if (std::exchange(scenario_name_, scenario.name) != scenario.name) choice_.picture.reset();
   if (shows_only_files()) choice_.large = false;
 }
 
@@ -174,87 +185,11 @@ std::string_view Screen::shown_view() const {
   return chosen_view() ? views_[static_cast<std::size_t>(tab_)].id : kLessonView;
 }
 
-std::string Screen::words(const Playback& playback) const {
-  const PaneChoice& own = own_panes_ && !choice_.drawing ? *own_panes_ : choice_;
-  const bool large = choice_.large && !shows_only_files();  // A link has none of those files.
-  const int panes = (own.lesson ? 1 : 0) | (own.inspector ? 2 : 0) | (own.lower ? 4 : 0) | (large ? 8 : 0) |
-                    (choice_.strip == StageStrip::none ? kHidesDiagram : 0) |
-                    (choice_.strip == StageStrip::timeline ? kShowsTimeline : 0) |
-                    (choice_.parts   ? kShowsParts
-                     : offers_parts_ ? kShowsNodes
-                                     : 0);
-  const auto tab = std::min(static_cast<std::size_t>(tab_), views_.size() - 1);
-  return fmt::format("{} {:.0f} {} {}", panes, playback.unlimited() ? 0.0 : playback.speed() * 1e6, views_[tab].id,
-                     stage_.view());
-}
-
-void Screen::set_words(std::string_view words, Playback& playback) {
-  const auto word = [&] {
-    const std::string_view first = words.substr(0, words.find(' '));
-    words.remove_prefix(std::min(words.size(), first.size() + 1));
-    return first;
-  };
-  const auto number = [&](auto& n) {
-    const std::string_view digits = word();
-    return std::from_chars(digits.data(), digits.data() + digits.size(), n).ec == std::errc{};
-  };
-  int panes = 0;
-  std::uint32_t speed = 0;
-  if (!number(panes) || !number(speed)) return;
-  if (!options_.embed && ImGui::GetIO().DisplaySize.x >= kNarrowWidth) {
-    choice_.lesson = panes & 1;
-    choice_.inspector = panes & 2;
-    choice_.lower = panes & 4;
-    choice_.large = panes & 8;
-  }
-  if (panes & (kShowsParts | kShowsNodes)) {
-    offers_parts_ = true;
-    choice_.parts = panes & kShowsParts;
-  }
-  choice_.strip = panes & kShowsTimeline  ? StageStrip::timeline
-                  : panes & kHidesDiagram ? StageStrip::none
-                                          : StageStrip::of_family;
-  speed == 0 ? playback.set_unlimited() : playback.set_speed(speed / 1e6);
-  const std::string_view chosen = word();
-  // An embed shows the view named in its address, or else the view that the link's author had open.
-  if (!options_.embed || options_.view.empty()) choose(options_.embed && !(panes & 8) ? kStageView : chosen);
-  if (!words.empty()) stage_.set_view(words);
-}
-
-Screen::State Screen::state(const Playback& playback) const {
-  return {.words = words(playback),
-          .choice = choice_,
-          .own_panes = own_panes_,
-          .tab = tab_,
-          .narrow = narrow_,
-          .offers_parts = offers_parts_,
-          .view_of_step = view_of_step_,
-          .step_view = std::string(step_view_),
-          .step_view_in_front = step_view_in_front_,
-          .step_chose_tab = step_chose_tab_,
-          .lesson = lesson_.state(),
-          .knobs = inspector_.knobs().state()};
-}
-
-void Screen::restore(const State& state, Playback& playback) {
-  set_words(state.words, playback);
-  if (state.choice.reading) begin_step(state.view_of_step);
-  show_step_view(state.step_view);
-  choice_ = state.choice;
-  own_panes_ = state.own_panes;
-  tab_ = state.tab;
-  narrow_ = state.narrow;
-  offers_parts_ = state.offers_parts;
-  step_view_in_front_ = state.step_view_in_front;
-  step_chose_tab_ = state.step_chose_tab;
-  lesson_.restore(state.lesson);
-  inspector_.knobs().restore(state.knobs);
-}
-
 std::vector<std::string> Screen::picture_in_words() const {
   std::vector<std::string> words = parts_ ? parts_->lines_in_words() : stage_.picture_in_words();
   if (!chain_words_.empty()) words.insert(words.begin(), chain_words_);
   if (!design_words_.empty()) words.insert(words.begin(), design_words_);
+  if (!sentence_.empty()) words.insert(words.begin(), sentence_);
   return words;
 }
 
@@ -296,6 +231,8 @@ void Screen::draw(const PanelContext& context, Panes panes, const Frame& frame, 
           : frame.notice;
   chain_words_.clear();
   design_words_.clear();
+  sentence_.clear();
+  follow_console(context);
   // The hint has its own strip, so that it never covers a node.
   if (frame.hint) panes.stage.max.y -= kFirstSteps;
   const std::optional<int> large = tab_in_place_of_stage(panes);
@@ -313,6 +250,7 @@ void Screen::draw(const PanelContext& context, Panes panes, const Frame& frame, 
     const bool shows_view = (options_.embed ? choice_.large : choice_.lower) && chosen_view();
     design_words_ = tools_->draw_strip(context, strip, shows_view ? views_[static_cast<std::size_t>(tab_)].id : "");
   });
+  part(tr("The stage"), panes.stage, [&] { choose_picture(context); });
   if (in_activity)
     part(tr("The stage"), panes.stage, [&] { draw_activity(context, panes.stage, frame); });
   else if (large)
@@ -323,18 +261,21 @@ void Screen::draw(const PanelContext& context, Panes panes, const Frame& frame, 
   if (notice) draw_notice(context, *notice, place);
   // The run's verdict would be taken for one on the reader's files.
   const std::string_view other_subject = tools_->files_in(shown_view());
-  part(tr("The top bar"), panes.top, [&] { draw_top_bar(context, panes.top, other_subject); });
+  part(tr("The top bar"), panes.top, [&] { draw_top_bar(context, panes.top, other_subject, panes.headline.empty()); });
+  part(tr("The sentence"), panes.headline,
+       [&] { sentence_ = draw_headline_bar(context, panes.headline, pictures_, shown_picture_); });
   part(tr("The lesson"), panes.lesson, [&] { draw_side(context, "lesson", panes.lesson); });
   part(tr("The inspector"), panes.inspector, [&] { draw_side(context, "inspector", panes.inspector); });
   part(tr("The timeline"), panes.transport, [&] { draw_transport(context, panes.transport); });
   part(tr("The lower panel"), panes.lower, [&] { draw_lower(context, panes.lower); });
+  part(tr("The foot bar"), panes.foot, [&] { draw_foot_bar(context, panes.foot, had_console_); });
   if (options_.embed && panes.transport.empty() && !in_activity) draw_open_mark(context, panes.stage);
   follow_selection(context);
 }
 
 /// A lesson's picture has marks of its own, and a cause could answer the lesson's question.
 const ChainMark* Screen::chain_mark(const PanelContext& context) const {
-  const View* view = chosen_view();
+  const View* view = choice_.lower || !choice_.is_workbench() ? chosen_view() : nullptr;
   return view && !context.lesson.picture() && !withholds_verdict(context) ? view->chain_mark(context) : nullptr;
 }
 
@@ -347,8 +288,9 @@ void Screen::draw_stage(const PanelContext& context, Rect rect, const Frame& fra
     const RunVerdict verdict = shown_verdict(context);
     // An embed has no top bar, and a phone's top bar has no text.
     const bool withheld = withholds_verdict(context);
-    const bool alarming = (options_.embed || context.phone || choice_.presenting) && !frame.bare && !withheld &&
-                          !context.lesson.picture() && verdict.tone != Tone::good && verdict.tone != Tone::plain;
+    const bool alarming = (options_.embed || (context.phone && panes().headline.empty()) || choice_.presenting) &&
+                          !frame.bare && !withheld && !context.lesson.picture() && verdict.tone != Tone::good &&
+                          verdict.tone != Tone::plain;
     std::string asked;
     StageContext stage{.timeline = context.timeline,
                        .scenario = context.scenario,
@@ -368,21 +310,26 @@ void Screen::draw_stage(const PanelContext& context, Rect rect, const Frame& fra
                        .in_lesson = context.lesson.active(),
                        .picture = stage_picture(context),
                        .pointed = context.pointed ? context.pointed->shown : kNobody,
-                       .chain = chain_mark(context),
-                       .speed = context.playback.speed()};
+                       .chain = stage_picture(context) ? nullptr : chain_mark(context),
+                       .speed = context.playback.speed(),
+                       .has_verb_bar = !options_.embed && !choice_.reading && !choice_.drawing && !frame.bare};
     choose_diagram(context, stage);
     if (stage.chain) chain_words_ = stage.chain->in_words(context.world());
     shows_cards_ = stage.picture && !stage.picture->cards.empty();
-    // Two futures, a diagram that was asked for and a followed message need the single nodes.
-    const bool wants_parts = choice_.parts && !stage.picture && !both && (!stage.strip || stage.strip_is_optional) &&
-                             stage_.followed() == kNoRecord;
-    parts_ = wants_parts ? tools_->parts_for(context) : nullptr;
-    if (!stage.bare) rect.min.y = draw_picture_switch(context, rect);
-    // A phone has no room for this row, and uses the menu.
-    if (offers_parts_ && !choice_.parts && !stage.picture && !stage.bare && (!context.phone || options_.embed))
+    parts_ = shown_picture_ == StagePicture::parts ? tools_->parts_for(context) : nullptr;
+    // The workbench has its switch for this. A phone has no room for this row, and uses the menu.
+    if (offers_parts_ && !choice_.parts && !stage.picture && !stage.bare && !choice_.is_workbench() &&
+        (!context.phone || options_.embed))
       rect.min.y = draw_way_to_parts(context, rect);
     parts_ ? parts_->draw(context, stage, rect, commands) : stage_.draw(stage, rect.min, rect.max, commands);
     if (!parts_ && stage_.diagram_input().seek) context.ask(request::Seek{*stage_.diagram_input().seek});
+    if (stage.has_verb_bar)
+      verbs_.draw(context, stage,
+                  {.room = {{rect.min.x, rect.min.y}, {rect.max.x, rect.max.y}},
+                   .taken = parts_ ? parts_->taken() : stage_.taken(),
+                   .node_position = [&](NodeId node) { return node_position(node); },
+                   .heals_cuts = parts_ || !stage_.shows_diagrams()},
+                  commands);
     if (context.pointed) context.pointed->next_hues.assign(stage_.hues().begin(), stage_.hues().end());
     if (!asked.empty() && !options_.embed) context.ask(request::ShowView{std::string(kConsoleView) + '/' + asked});
   }

@@ -13,6 +13,7 @@
 #include "web/model/view_ids.h"
 #include "web/views/panels/inspector.h"
 #include "web/views/panels/lesson.h"
+#include "web/views/panels/verb_bar.h"
 #include "web/views/scene/stage.h"
 
 namespace netsplit {
@@ -46,17 +47,13 @@ class Screen final : public LessonScreen {
     choice_.incident = incident;
   }
   void make_room_for_futures(std::size_t lanes) { choice_.futures = lanes; }
-  /// Unless the reader has chosen, the lesson is shown where it leaves the stage enough room.
+  /// A narrow window has room for only one side pane.
   void fit(float width) {
     narrow_ = width < kNarrowWidth;
-    choice_.lesson = !narrow_ || choice_.reading;
+    if (narrow_ && choice_.inspector && !choice_.reading) choice_.lesson = false;
   }
-  /// In a window that is too narrow for both side panes, a lesson that the reader has opened takes the inspector's room.
-  void offer_lesson() {
-    if (!narrow_ || choice_.lesson || phone()) return;
-    choice_.lesson = true;
-    choice_.inspector = false;
-  }
+  /// Stores which panes are open, for the next visit.
+  void keep_panes();
   /// The preferred height of an embed at this width: that of the lesson's text, or of a picture's usual shape.
   float liked_height() const;
 
@@ -66,9 +63,13 @@ class Screen final : public LessonScreen {
   void show_stage_over_static_view() override;
   void forget_step_view() override;
   void ignore_selection(const Selection& selection) override { selection_seen_ = selection; }
-  /// Whether the stage has the servers' logs below them.
   /// The loop of the figure whose picture the stage still shows.
   std::optional<std::pair<Time, Time>> figure_stretch() const { return kept_.shown ? kept_.loop : std::nullopt; }
+  void show_picture(StagePicture picture);
+  /// These three are of the last frame.
+  std::span<const PictureName> pictures() const { return pictures_; }
+  std::string_view picture_id() const;
+  const std::string& sentence() const { return sentence_; }
   void present(bool on) { choice_.presenting = on; }
   /// Opens a view and shows this in it.
   void tell_view(std::string_view id, std::string_view what);
@@ -83,7 +84,7 @@ class Screen final : public LessonScreen {
   std::span<const ViewName> all_views() const { return names_; }
   std::span<const ViewName> views() const { return all_views().first(names_.size() - (options_.embed ? 0 : 1)); }
 
-  /// The part of a link that describes the view: panes, speed, the selected view, and the stage's camera.
+  /// The part of a link that describes the view: panes, picture, speed, the selected view, and the stage's camera.
   std::string words(const Playback& playback) const;
   void set_words(std::string_view words, Playback& playback);
 
@@ -115,7 +116,9 @@ class Screen final : public LessonScreen {
   void walk() { parts_ ? parts_->walk() : stage_.walk(); }
   void change_setting(NodeId node) { parts_ ? parts_->change_setting(node) : stage_.change_setting(node); }
   std::vector<std::string> picture_in_words() const;
-  bool animating() const { return (parts_ ? parts_->animating() : stage_.animating()) || tools_->animating(); }
+  bool animating() const {
+    return (parts_ ? parts_->animating() : stage_.animating()) || tools_->animating() || verbs_.animating();
+  }
   void pinch(const TwoFingers::Move& move);
   void context_lost();
   /// Called when another run opens.
@@ -143,15 +146,19 @@ class Screen final : public LessonScreen {
   void draw_step_view(const PanelContext& context, Rect rect);
   void draw_side(const PanelContext& context, const char* id, Rect rect);
   void draw_lower(const PanelContext& context, Rect rect);
+  void follow_console(const PanelContext& context);
   void draw_tabs(const PanelContext& context, Rect rect);
   void draw_embed_tabs(const PanelContext& context, Rect rect) const;
   void draw_tab_tools(const PanelContext& context, float right, float y) const;
   void draw_tab(const PanelContext& context, Rect rect, int number);
   // screen_pictures.cpp
   void draw_activity(const PanelContext& context, Rect rect, const Frame& frame);
-  std::shared_ptr<const LessonPicture> stage_picture(const PanelContext& context);
+  void keep_picture(const PanelContext& context);
+  void choose_picture(const PanelContext& context);
+  std::shared_ptr<const LessonPicture> stage_picture(const PanelContext& context) const;
   void choose_diagram(const PanelContext& context, StageContext& stage) const;
-  float draw_picture_switch(const PanelContext& context, Rect rect);
+  // screen_memory.cpp
+  void open_kept_panes();
   // screen_lesson.cpp
   void restore_panes();
   void show_step_view(std::string_view id);
@@ -162,6 +169,7 @@ class Screen final : public LessonScreen {
   void draw_lesson(const PanelContext& context);
 
   const AppOptions& options_;
+  Platform& platform_;
   ScreenTools no_tools_;
   ScreenTools* tools_ = &no_tools_;
   PaneChoice choice_;
@@ -170,6 +178,11 @@ class Screen final : public LessonScreen {
   std::vector<ViewName> names_;
   Inspector inspector_;
   LessonPanel lesson_;
+  VerbBar verbs_;
+  std::vector<PictureName> pictures_;
+  StagePicture shown_picture_ = StagePicture::network;
+  std::string scenario_name_;
+  std::string sentence_;
   PartsPicture* parts_ = nullptr;  ///< Null unless they are chosen, and this run can be shown so.
   bool offers_parts_ = false;      ///< They were shown of this run, so the stage has a button that leads back.
   int tab_ = 0;                    ///< index into views_; on a phone the inspector and the lesson follow them
@@ -188,7 +201,9 @@ class Screen final : public LessonScreen {
     std::string scenario;
     bool shown = false;
     std::optional<std::pair<Time, Time>> loop = {};
+    int source = 0;  ///< For links: 1 for the figure, 2 and more for the lesson's steps, and else 0.
   } kept_;
+  int linked_source_ = 0;  ///< Of the picture that a link names, until it has been looked up.
   Selection selection_seen_;
   std::string design_words_;  ///< the strip above a drawing, or the numbers of a figure, in this frame
   std::string chain_words_;   ///< what the picture marks in this frame; empty for nothing

@@ -39,7 +39,7 @@ void Screen::restore_panes() {
   choice_.lower_height = before.lower_height;
   choice_.reading = choice_.drawing = choice_.step_view = shows_logs_ = false;
   step_view_ = {};
-  if (phone() && !options_.embed) choose(kLessonView);
+  if (phone() && !options_.embed && choice_.lower) choose(kLessonView);
 }
 
 void Screen::begin_drawing() {
@@ -55,6 +55,7 @@ void Screen::begin_step(std::string_view view) {
   if (choice_.drawing) restore_panes();
   if (!own_panes_) {
     own_panes_ = choice_;
+    choice_.picture.reset();
     if (view.empty()) view = kStageView;
   }
   choice_.reading = choice_.lesson = true;

@@ -1,9 +1,11 @@
-// The stage of a figure or an incident, and the picture that the screen keeps afterwards.
+// Which picture the stage shows, and the stage of a figure or an incident.
+#include <algorithm>
 #include <tuple>
+#include <utility>
 
 #include "core/protocols/own_program.h"
 #include "core/scenario/teaching/default_diagram.h"
-#include "icons.h"
+#include "core/scenario/teaching/figure.h"
 #include "imgui_internal.h"
 #include "web/app/screen.h"
 #include "web/base/words.h"
@@ -11,46 +13,116 @@
 #include "web/views/figure/figure_view.h"
 
 namespace netsplit {
+namespace {
 
-std::shared_ptr<const LessonPicture> Screen::stage_picture(const PanelContext& context) {
-  if (context.figure || context.incident || context.lesson.active()) {
-    kept_ = {context.picture(), context.scenario.name, true};
-    if (context.figure) kept_.loop = {context.figure->figure().from, context.figure->end()};
-    return kept_.picture;
+constexpr int kFigureSource = 1;
+constexpr int kFirstStepSource = 2;
+
+const char* name_of_diagram(DiagramKind kind) {
+  switch (kind) {
+    case DiagramKind::log: return tr("Logs");
+    case DiagramKind::boxes: return tr("Machines");
+    case DiagramKind::queue: return tr("Queues");
+    case DiagramKind::votes: return tr("Votes");
+    case DiagramKind::gate: return tr("Traffic");
+    case DiagramKind::copy: return tr("Copies");
+    case DiagramKind::keys: return tr("Keys");
+    default: return tr("Diagram");
   }
-  if (kept_.scenario != context.scenario.name || options_.embed || choice_.parts) kept_ = {};
-  // A cause may lie at a node that the picture hides.
-  return kept_.shown && !chain_mark(context) ? kept_.picture : nullptr;
 }
 
-/// Sets the diagram under the nodes, and the stretch that time axes cover.
+std::optional<DiagramKind> diagram_of(const World& world) {
+  return reports_logs(world) ? DiagramKind::log : default_diagram(world.hosts());
+}
+
+}  // namespace
+
+void Screen::show_picture(StagePicture picture) {
+  choice_.parts = picture == StagePicture::parts;
+  offers_parts_ = offers_parts_ || choice_.parts;
+  if (!choice_.parts) choice_.picture = picture;
+  choice_.large = false;
+  verbs_.put_away();
+}
+
+std::string_view Screen::picture_id() const {
+  const auto is_it = [&](const PictureName& name) { return name.picture == shown_picture_; };
+  const auto found = std::find_if(pictures_.begin(), pictures_.end(), is_it);
+  return found == pictures_.end() ? "" : found->id;
+}
+
+void Screen::keep_picture(const PanelContext& context) {
+  const int linked = std::exchange(linked_source_, 0);
+  const Scenario& scenario = context.scenario;
+  const int steps = scenario.lesson ? static_cast<int>(scenario.lesson->steps.size()) : 0;
+  if (context.figure || context.incident || context.lesson.active()) {
+    kept_ = {context.picture(), scenario.name};
+    if (context.figure) kept_.loop = {context.figure->figure().from, context.figure->end()};
+    if (context.figure || context.incident) choice_.picture.reset();
+    if (!context.incident)
+      kept_.source =
+          context.figure ? kFigureSource : kFirstStepSource + std::min(context.lesson.progress().step, steps - 1);
+  } else if (const auto figure = linked == kFigureSource ? figure_of(scenario) : std::nullopt) {
+    kept_ = {figure->picture, scenario.name, true, std::pair(figure->from, figure->to.value_or(scenario.until)),
+             linked};
+  } else if (linked >= kFirstStepSource && linked - kFirstStepSource < steps) {
+    const LessonStep& step = scenario.lesson->steps[static_cast<std::size_t>(linked - kFirstStepSource)];
+    kept_ = {step.picture, scenario.name, true, std::nullopt, linked};
+  } else if (kept_.scenario != scenario.name || (options_.embed && choice_.picture != StagePicture::diagram)) {
+    kept_ = {};
+  }
+}
+
+/// Lists the pictures of this run, and decides which of them this frame shows.
+void Screen::choose_picture(const PanelContext& context) {
+  keep_picture(context);
+  const bool is_led = context.figure || context.incident || context.lesson.active();
+  const auto kind = is_led ? std::nullopt : diagram_of(context.world());
+  const bool has_diagram = kept_.picture || (kind && kind != DiagramKind::timeline);
+  const ComparedRun* beside = context.futures.beside();
+  // Two futures stand side by side as networks.
+  const bool is_compared = beside && beside->staged && !options_.embed && !(is_led && kept_.picture);
+  pictures_.clear();
+  if (offers_parts_ && !is_compared) pictures_.push_back({StagePicture::parts, "parts", tr("Parts")});
+  if (has_diagram && !is_compared)
+    pictures_.push_back({StagePicture::diagram, "diagram",
+                         !kept_.picture                  ? name_of_diagram(*kind)
+                         : kept_.source == kFigureSource ? tr("Figure")
+                                                         : tr("Lesson")});
+  if (!is_compared) pictures_.push_back({StagePicture::timeline, "timeline", tr("Timeline")});
+  if (!is_led || !kept_.picture) pictures_.push_back({StagePicture::network, "network", tr("Network")});
+
+  // Only the network and the parts mark a cause. The page around an embed describes the picture that it has always had.
+  const bool prefers_network = chain_mark(context) || options_.embed || choice_.drawing;
+  const StagePicture usual = prefers_network                 ? StagePicture::network
+                             : has_diagram                   ? StagePicture::diagram
+                             : kind == DiagramKind::timeline ? StagePicture::timeline
+                                                             : StagePicture::network;
+  StagePicture picture = choice_.picture.value_or(usual);
+  if (picture == StagePicture::diagram && !has_diagram) picture = usual;
+  if (choice_.parts && !shows_logs_) picture = StagePicture::parts;
+  if (is_compared || stage_.followed() != kNoRecord) picture = StagePicture::network;
+  if (is_led && kept_.picture && picture != StagePicture::timeline) picture = StagePicture::diagram;
+  if (std::exchange(shown_picture_, picture) != picture) verbs_.put_away();
+  kept_.shown = is_led || picture == StagePicture::diagram;
+}
+
+/// Null for the network and the parts.
+std::shared_ptr<const LessonPicture> Screen::stage_picture(const PanelContext& context) const {
+  if (shown_picture_ == StagePicture::timeline) return picture_of(DiagramKind::timeline);
+  if (shown_picture_ != StagePicture::diagram) return nullptr;
+  return kept_.picture ? kept_.picture : picture_of(diagram_of(context.world()).value());
+}
+
+/// Sets the logs under a lesson's nodes, and the stretch that time axes cover.
 void Screen::choose_diagram(const PanelContext& context, StageContext& stage) const {
   if (context.lesson.active())
     std::tie(stage.from, stage.to) =
         shown_stretch(*context.lesson.lesson(), context.world().now(), context.scenario.until);
   else if (const auto loop = figure_stretch())
     std::tie(stage.from, stage.to) = *loop;
-  if (choice_.strip == StageStrip::timeline) {
-    stage.strip = DiagramKind::timeline;
-  } else if (shows_logs_ ||
-             (choice_.strip == StageStrip::of_family && !context.phone && reports_logs(context.world()))) {
-    stage.strip = DiagramKind::log;
-  } else if (choice_.strip == StageStrip::of_family && !stage.picture && !context.lesson.active() && !stage.embed &&
-             !stage.chain) {
-    stage.strip = default_diagram(context.world().hosts());
-    stage.strip_is_optional = true;
-  }
-}
-
-/// Returns where the stage may begin below it.
-float Screen::draw_picture_switch(const PanelContext& context, Rect rect) {
-  if (!kept_.picture || context.lesson.active() || chain_mark(context)) return rect.min.y;
-  const ButtonLook look{.icon = ICON_EYE,
-                        .label = kept_.shown ? tr("Show all nodes") : tr("Show the lesson's picture"),
-                        .kind = ButtonKind::quiet};
-  ImGui::SetCursorScreenPos({rect.min.x + 4, rect.min.y + 4});
-  kept_.shown ^= button(context.ui, "stage.picture", look);
-  return ImGui::GetItemRectMax().y;
+  const bool is_own_lesson = context.lesson.active() && !context.phone && reports_logs(context.world());
+  if (shows_logs_ || is_own_lesson) stage.strip = DiagramKind::log;
 }
 
 void Screen::draw_activity(const PanelContext& context, Rect rect, const Frame& frame) {

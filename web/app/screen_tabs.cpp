@@ -31,7 +31,21 @@ void draw_handle(const PanelContext& context, Rect rect) {
   if (ImGui::IsItemActive()) context.ask(request::ResizeLower{rect.max.y - ImGui::GetIO().MousePos.y});
 }
 
+int number_of_console(std::span<const ViewName> views) {
+  const auto is_it = [](const ViewName& view) { return view.id == kConsoleView; };
+  return static_cast<int>(std::find_if(views.begin(), views.end(), is_it) - views.begin());
+}
+
 }  // namespace
+
+/// If the scenario has a console, that gets the first tab and replaces the events.
+void Screen::follow_console(const PanelContext& context) {
+  const int console = number_of_console(views_);
+  const bool has_console = !options_.embed && tools_->has_tab(kConsoleView, context);
+  if (has_console != std::exchange(had_console_, has_console) && tab_ == (has_console ? 0 : console) &&
+      !choice_.reading)
+    tab_ = has_console ? console : 0;
+}
 
 void Screen::draw_lower(const PanelContext& context, Rect rect) {
   if (begin_pane(context.ui, "lower", rect.min, rect.max, context.colours().surface, {0, 0}, false)) {
@@ -56,12 +70,7 @@ void Screen::draw_step_view(const PanelContext& context, Rect rect) {
 void Screen::draw_tabs(const PanelContext& context, Rect rect) {
   if (!context.phone && !choice_.large) draw_handle(context, rect);
   const int views = static_cast<int>(views_.size());
-  // If the scenario has a console, it gets the first tab and replaces the events.
-  int console = 0;
-  while (views_[static_cast<std::size_t>(console)].id != kConsoleView) ++console;
-  const bool has_console = tools_->has_tab(kConsoleView, context);
-  if (has_console != std::exchange(had_console_, has_console) && tab_ == (has_console ? 0 : console))
-    tab_ = has_console ? console : 0;
+  const int console = number_of_console(views_);
   std::vector<std::string_view> names;
   std::vector<std::size_t> numbers;
   int shown = -1;
@@ -85,12 +94,19 @@ void Screen::draw_tabs(const PanelContext& context, Rect rect) {
   ImGui::SetCursorScreenPos({rect.min.x + 10, rect.min.y + kHandle});
   constexpr float kTools = 420;  // room for the chosen view's own switches
   constexpr float kLeastTabs = 150;
-  const float width = std::max(kLeastTabs, rect.width() - 20 - (context.phone ? 0 : kTools));
+  const bool can_close = context.phone && choice_.is_workbench();
+  const float width =
+      std::max(kLeastTabs, rect.width() - 20 - (context.phone ? (can_close ? Ui::kFinger : 0) : kTools));
   const bool pressed = tabs(context.ui, "tabs", names, width, shown);
   tab_ = static_cast<int>(numbers[static_cast<std::size_t>(shown)]);
   const std::string_view id = chosen_view() ? views_[static_cast<std::size_t>(tab_)].id : "";
   if (pressed && (is_map(id) || id == kWhyView)) choose(id);  // It needs more room than a list.
+  if (pressed) keep_panes();
   if (!context.phone) draw_tab_tools(context, rect.max.x - 12, rect.min.y + kHandle + 2);
+  if (!can_close) return;
+  ImGui::SetCursorScreenPos({rect.max.x - Ui::kFinger - 4, rect.min.y + kHandle});
+  if (button(context.ui, "view.close", {.icon = ICON_X, .tip = tr("Close"), .kind = ButtonKind::quiet}))
+    context.ask(request::TogglePane{request::Pane::lower});
 }
 
 /// An embed's tabs: the stage and the views replace one another.

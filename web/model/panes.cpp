@@ -20,6 +20,10 @@ constexpr float kInspector = 304;
 constexpr float kLeastStage = 160;
 constexpr float kLeastLower = 96;
 constexpr float kTransportReading = 52;
+constexpr float kHeadline = 56;
+constexpr float kHeadlinePhone = 116;
+constexpr float kFootBar = 40;
+constexpr float kFootBarPhone = 44;
 
 /// Puts the text on the left of the picture, and the step's view below the picture if both stay readable.
 void add_lesson_beside(Panes& panes, bool step_view) {
@@ -125,6 +129,28 @@ Panes stacked(ImVec2 size, const PaneChoice& choice) {
   return out;
 }
 
+/// The workbench on a phone while no tab is open: the picture, and the text below it or beside it.
+Panes phone_workbench(ImVec2 size, const PaneChoice& choice, bool on_its_side) {
+  Panes out;
+  out.phone = true;
+  const float transport = kTransport + (choice.futures > 0 ? kFutureLanePhone : 0);
+  const float foot = size.y - kFootBarPhone;
+  out.top = {{0, 0}, {size.x, kTop}};
+  if (on_its_side) {
+    const float middle = std::round(size.x * 0.44f);
+    out.headline = {{0, kTop}, {middle, foot}};
+    out.foot = {{0, foot}, {middle, size.y}};
+    out.stage = {{middle, kTop}, {size.x, size.y - transport}};
+    out.transport = {{middle, out.stage.max.y}, size};
+    return out;
+  }
+  out.foot = {{0, foot}, size};
+  out.transport = {{0, foot - transport}, {size.x, foot}};
+  out.headline = {{0, foot - transport - kHeadlinePhone}, {size.x, foot - transport}};
+  out.stage = {{0, kTop}, {size.x, out.headline.min.y}};
+  return out;
+}
+
 Panes figure_or_incident(ImVec2 size, const PaneChoice& choice) {
   Panes out;
   out.phone = size.x < (choice.embed ? kNarrowEmbed : kPhoneWidth);
@@ -136,7 +162,7 @@ Panes figure_or_incident(ImVec2 size, const PaneChoice& choice) {
     out.stage.max.y = std::round(top + (size.y - top) * 0.42f);
     out.lesson = {{0, out.stage.max.y}, size};
   } else {
-    out.stage.min.x = std::min(std::round(size.x / 2), lesson_width(size, {.inspector = false, .reading = true}));
+    out.stage.min.x = std::min(std::round(size.x / 2), lesson_width(size, {.lesson = true, .reading = true}));
     out.lesson = {{0, top}, {out.stage.min.x, size.y}};
   }
   return out;
@@ -149,7 +175,9 @@ bool has_room_for_figure(ImVec2 size) { return size.x >= 900 && size.y >= 460; }
 Panes arrange_panes(ImVec2 size, const PaneChoice& choice) {
   if (choice.figure || choice.incident) return figure_or_incident(size, choice);
   if (choice.embed) return embedded(size, choice);
-  if (size.x < kPhoneWidth && size.x > 1.3f * size.y && (choice.reading || !choice.presenting))
+  const bool on_its_side = size.x > 1.3f * size.y;
+  if (size.x < kPhoneWidth && choice.is_workbench() && !choice.lower) return phone_workbench(size, choice, on_its_side);
+  if (size.x < kPhoneWidth && on_its_side && (choice.reading || !choice.presenting))
     return side_by_side_panes(size, choice);
   if (size.x < kPhoneWidth)
     return choice.reading || choice.presenting ? stacked_lesson(size, choice) : stacked(size, choice);
@@ -157,7 +185,12 @@ Panes arrange_panes(ImVec2 size, const PaneChoice& choice) {
   const float top = choice.presenting ? 0 : kTop;
   const float transport =
       choice.drawing ? kTransportEmbed : kTransport + kFutureLane * static_cast<float>(choice.futures);
-  const float most = std::max(kLeastLower, size.y - top - transport - kLeastStage);
+  const float headline = choice.is_workbench() && !choice.large ? kHeadline : 0;
+  if (choice.is_workbench()) {
+    out.foot = {{0, size.y - kFootBar}, size};
+    size.y -= kFootBar;
+  }
+  const float most = std::max(kLeastLower, size.y - top - headline - transport - kLeastStage);
   const float lower = choice.large ? kTabRow : choice.lower ? std::clamp(choice.lower_height, kLeastLower, most) : 0;
   const float left = lesson_width(size, choice);
   const float right = size.x - (choice.inspector ? kInspector : 0);
@@ -166,7 +199,8 @@ Panes arrange_panes(ImVec2 size, const PaneChoice& choice) {
   const bool tall_side = choice.reading || choice.drawing;
   const float lower_left = tall_side ? left : 0;
   if (choice.lesson) out.lesson = {{0, top}, {left, tall_side ? size.y : middle_end}};
-  out.stage = {{left, top}, {right, middle_end}};
+  out.headline = {{left, top}, {right, top + headline}};
+  out.stage = {{left, top + headline}, {right, middle_end}};
   if (choice.inspector) out.inspector = {{right, top}, {size.x, middle_end}};
   out.transport = {{lower_left, middle_end}, {size.x, middle_end + transport}};
   if (lower > 0) out.lower = {{lower_left, middle_end + transport}, size};

@@ -1,6 +1,8 @@
 #pragma once
 #include <cstddef>
 #include <cstdint>
+#include <optional>
+#include <string_view>
 
 #include "imgui.h"
 #include "web/model/share_choice.h"
@@ -16,14 +18,19 @@ struct Rect {
   bool contains(ImVec2 p) const { return p.x >= min.x && p.x < max.x && p.y >= min.y && p.y < max.y; }
 };
 
-/// What stands under the nodes.
-enum class StageStrip : std::uint8_t { of_family, none, timeline };
+/// What the stage shows. `diagram` is that of the system's family, or the picture of the lesson from which the reader came.
+enum class StagePicture : std::uint8_t { parts, diagram, timeline, network };
+struct PictureName {
+  StagePicture picture{};
+  std::string_view id;
+  std::string_view name;
+};
 
 /// Which panes the reader wants, and how tall the lower one is.
 struct PaneChoice {
-  bool lesson = true;
-  bool inspector = true;
-  bool lower = true;
+  bool lesson = false;
+  bool inspector = false;
+  bool lower = false;
   bool large = false;  ///< the chosen view stands in place of the stage; the lower pane is its row of tabs
   float lower_height = 196;
   bool reading = false;     ///< a lesson is under way, and its pane is as large as it needs
@@ -38,20 +45,25 @@ struct PaneChoice {
   bool presenting = false;                      ///< only the stage, the transport and the lesson are shown
   bool figure = false;                          ///< the stage is a figure, with no transport and no views
   bool incident = false;                        ///< an incident's panel stands in place of the lesson's, likewise
-  float lesson_height_with_logs = 0;  ///< the height of the whole lesson while the stage also shows logs; else 0
-  StageStrip strip = StageStrip::of_family;
+  float lesson_height_with_logs = 0;         ///< the height of the whole lesson while the stage also shows logs; else 0
+  std::optional<StagePicture> picture = {};  ///< Nothing until the reader chooses. `parts` comes before it.
+
+  /// The reader has the run to themselves: no lesson, drawing, figure or page around it arranges the panes.
+  bool is_workbench() const { return !embed && !reading && !drawing && !presenting && !figure && !incident; }
 };
 
 /// Where everything goes. An empty rectangle is not drawn.
 struct Panes {
   bool phone = false;  ///< one column: stage, transport, and one tab or the lesson
   Rect top;
+  Rect headline;  ///< The sentence, and the switch between the pictures.
   Rect lesson;
   Rect stage;
   Rect step_view;  ///< below the stage of an embedded lesson
   Rect inspector;
   Rect transport;
   Rect lower;
+  Rect foot;  ///< The buttons that open the other panes.
 };
 
 inline constexpr float kTabRow = 42;

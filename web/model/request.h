@@ -9,6 +9,7 @@
 #include "core/text/patch.h"
 #include "web/model/draw/draw_request.h"
 #include "web/model/export_choice.h"
+#include "web/model/panes.h"
 #include "web/model/share_choice.h"
 #include "web/model/sweep/sweep_choice.h"
 
@@ -107,9 +108,12 @@ enum class Sheet : std::uint8_t {
 struct Show {
   Sheet sheet = Sheet::none;
 };
-enum class Pane : std::uint8_t { lesson, inspector, lower, large, parts, diagram, timeline };
+enum class Pane : std::uint8_t { lesson, inspector, lower, large, parts };
 struct TogglePane {
   Pane pane{};
+};
+struct ShowPicture {
+  StagePicture picture{};
 };
 /// A view by its id, or "stage".
 struct ShowView {
@@ -243,7 +247,7 @@ using AnyRequest = std::variant<
     request::Redo, request::ToggleTheme, request::TextSize, request::DismissNotice, request::DismissFirstSteps,
     request::TogglePresenting, request::OpenSample, request::Homework, request::OpenManual, request::WriteLesson,
     request::WriteCode, request::OpenTextView, request::ChangeSetting, request::UseFigure, request::OnCall,
-    request::OpenAddress, request::Perform>;
+    request::OpenAddress, request::Perform, request::ShowPicture>;
 
 class Request : public AnyRequest {
  public:

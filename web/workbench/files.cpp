@@ -65,7 +65,7 @@ std::vector<std::string> warnings_about(const Scenario& scenario) {
   return warnings;
 }
 
-/// Reports an import: whole warnings first, then what was taken, and how much is not modelled. The side panel has the rest.
+/// Reports an import: whole warnings first, then what was taken, and how much is not modelled. The pane About has the rest.
 Notice notice_of(const Importer& importer, const Imported& imported, const Scenario& scenario) {
   constexpr std::size_t kMostWarnings = 4, kLongestTaken = 120;
   const std::vector<std::string> warnings = warnings_about(scenario);
@@ -73,15 +73,15 @@ Notice notice_of(const Importer& importer, const Imported& imported, const Scena
   for (std::size_t i = 0; i < std::min(warnings.size(), kMostWarnings); ++i)
     lines.push_back(trf("Warning: {}", printable(warnings[i])));
   if (warnings.size() > kMostWarnings)
-    lines.push_back(trf("More warnings: {}. The side panel lists them.", warnings.size() - kMostWarnings));
+    lines.push_back(trf("More warnings: {}. About lists them.", warnings.size() - kMostWarnings));
   std::string taken;
   for (const std::string& line : imported.taken) taken += (taken.empty() ? "" : "; ") + line;
   if (!taken.empty()) lines.push_back(trf("Now in use: {}", one_line(taken, kLongestTaken)));
   if (const std::size_t others = importer.ignored(scenario.document().written(), scenario.spec.roles).not_modelled;
       others > 0)
-    lines.push_back(trf("Not modelled: {}. The side panel lists them, and what was assumed.", others));
+    lines.push_back(trf("Not modelled: {}. About lists them, and what was assumed.", others));
   else if (!imported.lines().empty())
-    lines.emplace_back(tr("The side panel lists what was assumed."));
+    lines.emplace_back(tr("Press About to see what was assumed."));
   const bool changed = !imported.taken.empty();
   Notice notice{.tone = changed && warnings.empty() ? Tone::active : Tone::waiting,
                 .title = std::string(tr(changed ? importer.title : importer.title_unchanged))};
@@ -106,12 +106,11 @@ Expected<OpenedTraces> scenario_of_traces(std::string_view text, std::string_vie
   auto imported = traces::import_traces(analysis);
   if (const auto* error = std::get_if<InputError>(&imported)) return *error;
   const std::vector<std::string> notes = traces::reading_notes(analysis, traces::Audience::scenario);
-  return OpenedTraces{
-      std::move(std::get<traces::ImportedTraces>(imported).scenario),
-      {.tone = notes.empty() ? Tone::active : Tone::waiting,
-       .title = tr("Your traces are running as a system"),
-       .text = (notes.empty() ? "" : notes.front() + '\n') +
-               trf("{}. Press Begin in the side panel to read the report.", traces::counts_line(analysis))}};
+  return OpenedTraces{std::move(std::get<traces::ImportedTraces>(imported).scenario),
+                      {.tone = notes.empty() ? Tone::active : Tone::waiting,
+                       .title = tr("Your traces are running as a system"),
+                       .text = (notes.empty() ? "" : notes.front() + '\n') +
+                               trf("{}. Begin the lesson to read the report.", traces::counts_line(analysis))}};
 }
 
 }  // namespace

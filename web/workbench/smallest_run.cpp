@@ -34,6 +34,8 @@ void SmallestRun::shrink(request::Shrink::What what) {
       run_.interrupt();
       run_.playback().pause();
       shrinking_.begin(run_.verdict().claim);
+      // That pane has the progress, and then the story.
+      if (session_.screen.choice().is_workbench()) session_.screen.open_view(kLessonView);
       return session_.notifier.tell({.tone = Tone::active, .title = tr("Shrinking this run"), .progress = 0});
     case What::enough: return shrinking_.enough();
     case What::cancel: shrinking_.cancel(); return session_.notifier.dismiss();

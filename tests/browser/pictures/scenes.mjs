@@ -57,7 +57,6 @@ export const scenes = {
         await reader.rest();
       }
       await reader.seek(13);
-      await reader.ask("pane.lower");
       await reader.read(/Nobody/);
     },
   },
@@ -197,7 +196,6 @@ export const scenes = {
       const words = ["export", "templates/shop", "--until", "10s", "--format", "jaeger"];
       await reader.drop("shop.json", execFileSync(program, words, { encoding: "utf8", maxBuffer: Infinity }));
       await page.locator("#drill").getByRole("button", { name: "Close" }).click();
-      await reader.ask("pane.lower");
       await reader.seek(10);
     },
   },

@@ -34,16 +34,20 @@ constexpr const char* kOwnRaft = R"({"version": 2, "until": "3s", "nodes": [{"na
 
 }  // namespace
 
-TEST_CASE("a tap in a figure crashes any node, its link keeps that, and a second tap takes it back") {
+TEST_CASE("a click in a figure crashes any node, its link keeps that, and a second one takes it back") {
   Figure desk("tour/consensus");
   desk.click("diagram.node.user");
   settle(desk);
   CHECK(desk.standing("user") == "down");
   tap(desk, middle(desk.widget("diagram.node.db2")));
   settle(desk);
+  CHECK(desk.standing("db2") != "down");  // A finger is first offered a button.
+  tap(desk, "figure.offer");
+  settle(desk);
   CHECK(desk.standing("db2") == "down");
   CHECK_THAT(desk.page.lesson, ContainsSubstring("Restart db2"));
   tap(desk, middle(desk.widget("diagram.node.user")));
+  tap(desk, "figure.offer");
   settle(desk);
   const std::string user = desk.standing("user");
   const std::string link = desk.app->link_here();
@@ -125,26 +129,10 @@ TEST_CASE("a figure slows down while a message that matters is on its way") {
   CHECK(speeds.size() == 2);
 }
 
-TEST_CASE("a user's own Raft gets its log in the workbench and in a figure, and any run a timeline") {
+TEST_CASE("a user's own Raft gets its log in the workbench and in a figure") {
   Desk desk;
   open_own(desk, kOwnRaft);
   CHECK_FALSE(desk.widgets("diagram.mark.Entry 2 on s1").empty());
-  CHECK(desk.has_widget("stage.name.s1"));
-  desk.click("diagram.node.s2");
-  CHECK(desk.has_widget("stage/menu/crash"));
-  desk.press(ImGuiKey_Escape);
-  desk.app->ask("pane.diagram");
-  settle(desk);
-  CHECK_FALSE(desk.has_widget("diagram"));
-  desk.app->ask("pane.timeline");
-  settle(desk);
-  const std::string link = desk.app->link_here();
-  desk.app->ask("pane.timeline");
-  settle(desk);
-  REQUIRE_FALSE(desk.has_widget("diagram.axis"));
-  REQUIRE(desk.app->open_link(link));
-  settle(desk);
-  CHECK(desk.has_widget("diagram.axis"));
 
   desk.app->ask("make_figure");
   desk.rest();

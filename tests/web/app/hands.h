@@ -52,6 +52,7 @@ inline void wheel(Desk& desk, ImVec2 at, float turns) {
 /// A tab beside or under the stage; where there is no room for its name, it is in the list of the others.
 inline void show_tab(Desk& desk, const std::string& name) {
   const std::string id = "tabs." + name;
+  desk.open_pane("lower");
   if (!desk.has_widget(id)) desk.click("tabs.more");
   desk.click(id);
   desk.rest();

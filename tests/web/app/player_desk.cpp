@@ -164,6 +164,18 @@ void PlayerDesk::click(const std::string& id) {
   click(ImVec2{(box.min.x + box.max.x) / 2, (box.min.y + box.max.y) / 2});
 }
 
+void PlayerDesk::open_pane(const std::string& pane) {
+  rest();
+  if (!has_widget("pane." + pane) && has_widget("foot." + pane)) click("foot." + pane);
+}
+
+void PlayerDesk::show_picture(const std::string& picture) {
+  rest();
+  app->ask("picture." + picture);
+  rest();
+  REQUIRE(state("picture") == picture);
+}
+
 void PlayerDesk::drag(ImVec2 from, ImVec2 to) {
   constexpr int kSteps = 8;
   move(from);

@@ -61,6 +61,10 @@ class PlayerDesk {
   void click(const std::string& id);
   /// Turns the wheel until a widget of a lesson, an incident or the home screen is in sight. Returns its place.
   Rect scroll_to(const std::string& id);
+  /// Opens the workbench's "lesson", "inspector" or "lower" pane, unless it is open.
+  void open_pane(const std::string& pane);
+  /// Shows the "diagram", "timeline", "network" or "parts".
+  void show_picture(const std::string& picture);
   void drag(ImVec2 from, ImVec2 to);
   void scrub_to(float share);
   /// The same, and then to the live edge: what was looked at while the finger came down may lie further.

@@ -73,7 +73,7 @@ TEST_CASE("somebody who has never been here is led to crash the leader, watch, g
     desk.app->open_start();
     desk.rest();
     desk.click("gallery.close");
-    REQUIRE(is_told(desk, phone ? "Tap the leader's crown" : "Click the leader"));
+    REQUIRE(is_told(desk, phone ? "Tap the leader" : "Click the leader"));
     const std::string old = desk.leader();
     desk.click(desk.node(old));
     REQUIRE(is_told(desk, phone ? "choose Crash" : "press Crash"));

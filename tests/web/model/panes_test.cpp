@@ -11,7 +11,9 @@ bool overlap(const Rect& a, const Rect& b) {
   return !a.empty() && !b.empty() && a.min.x < b.max.x && b.min.x < a.max.x && a.min.y < b.max.y && b.min.y < a.max.y;
 }
 
-std::vector<Rect> all(const Panes& p) { return {p.top, p.lesson, p.stage, p.inspector, p.transport, p.lower}; }
+std::vector<Rect> all(const Panes& p) {
+  return {p.top, p.headline, p.lesson, p.stage, p.inspector, p.transport, p.lower, p.foot};
+}
 
 void check_sound(const Panes& panes, ImVec2 size) {
   const auto rects = all(panes);
@@ -30,8 +32,8 @@ void check_sound(const Panes& panes, ImVec2 size) {
 }  // namespace
 
 TEST_CASE("the panes fill the window and none lies over another") {
-  for (const ImVec2 size :
-       {ImVec2(1280, 800), ImVec2(1920, 1080), ImVec2(800, 600), ImVec2(390, 844), ImVec2(360, 640)}) {
+  for (const ImVec2 size : {ImVec2(1280, 800), ImVec2(1920, 1080), ImVec2(800, 600), ImVec2(390, 844), ImVec2(360, 640),
+                            ImVec2(740, 360)}) {
     for (int choice = 0; choice < 32; ++choice) {
       PaneChoice panes;
       panes.lesson = choice & 1;
@@ -45,7 +47,9 @@ TEST_CASE("the panes fill the window and none lies over another") {
 }
 
 TEST_CASE("a lesson that is under way reaches the bottom of the window") {
-  CHECK(arrange_panes({1280, 800}, {.lower_height = 400, .reading = true}).lesson.max.y == 800);
+  CHECK(
+      arrange_panes({1280, 800}, {.lesson = true, .lower = true, .lower_height = 400, .reading = true}).lesson.max.y ==
+      800);
 }
 
 TEST_CASE("an embed is the stage and a transport, down to 320 by 240") {
@@ -72,7 +76,7 @@ TEST_CASE("an embed without controls is all picture, and one with all of them ha
 }
 
 TEST_CASE("a phone stacks the stage, the transport and one tab") {
-  const Panes panes = arrange_panes({390, 844}, {});
+  const Panes panes = arrange_panes({390, 844}, {.lower = true});
   CHECK(panes.phone);
   CHECK(panes.lesson.empty());
   CHECK(panes.inspector.empty());
@@ -86,7 +90,7 @@ TEST_CASE("a phone stacks the stage, the transport and one tab") {
 }
 
 TEST_CASE("a lower pane dragged too far leaves the stage its least height") {
-  const Panes panes = arrange_panes({1280, 800}, {.lower_height = 5000});
+  const Panes panes = arrange_panes({1280, 800}, {.lower = true, .lower_height = 5000});
   CHECK(panes.stage.height() >= 160);
 }
 

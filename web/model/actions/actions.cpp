@@ -7,7 +7,6 @@
 #include <charconv>
 
 #include "core/protocols/parts/lies.h"
-#include "core/scenario/teaching/default_diagram.h"
 #include "icons.h"
 #include "web/base/format.h"
 #include "web/base/time_axis.h"
@@ -109,19 +108,19 @@ void add_panes(Actions& out, const ActionContext& here) {
   for (const ViewName& view : here.views)
     out.add(fmt::format("view.{}", view.id), trf("Show {}", view.name), ICON_EYE,
             request::ShowView{std::string(view.id)});
+  for (const PictureName& picture : here.pictures)
+    out.add(fmt::format("picture.{}", picture.id), trf("Show the picture: {}", picture.name), ICON_LAYERS,
+            request::ShowPicture{picture.picture});
   if (here.phone || here.panes.embed) return;
   using Pane = request::Pane;
   const auto pane = [&](const char* id, const char* name, const char* icon, bool on, Pane which) {
     out.add(fmt::format("pane.{}", id), fmt::format("{} {}", on ? tr("Hide") : tr("Show"), name), icon,
             request::TogglePane{which});
   };
-  pane("lesson", tr("the lesson"), ICON_PANEL_LEFT, here.panes.lesson, Pane::lesson);
+  pane("lesson", tr("the lesson, the claims and what the scenario is about"), ICON_PANEL_LEFT, here.panes.lesson,
+       Pane::lesson);
   pane("inspector", tr("the inspector"), ICON_PANEL_RIGHT, here.panes.inspector, Pane::inspector);
   pane("lower", tr("the views"), ICON_PANEL_BOTTOM, here.panes.lower, Pane::lower);
-  pane("timeline", tr("the run as a timeline"), ICON_ROUTE, here.panes.strip == StageStrip::timeline, Pane::timeline);
-  if (default_diagram(here.timeline.world().hosts()))
-    pane("diagram", tr("the diagram under the nodes"), ICON_LAYERS, here.panes.strip == StageStrip::of_family,
-         Pane::diagram);
   out.add("pane.large", here.panes.large ? tr("Back to the stage") : tr("Enlarge the view"),
           here.panes.large ? ICON_MINIMIZE : ICON_MAXIMIZE, request::TogglePane{Pane::large});
 }

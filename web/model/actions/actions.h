@@ -66,6 +66,7 @@ struct ActionContext {
   bool wrong = false;                     ///< a claim is broken at the moment shown, or nobody is served
   std::vector<std::string> picture = {};  ///< the lines between parts, while those are shown
   bool can_add_monitoring = false;
+  std::span<const PictureName> pictures = {};
   bool hides_cause = false;  ///< An outage is being played, so nothing may name its faults.
   /// What the workbench's tools offer and report. The player has none of them, and only offers to begin.
   struct Tools {

@@ -50,6 +50,7 @@ class FigurePlayer {
   /// In virtual seconds in a real one.
   double slowest_speed() const { return figure_.slow_speed > 0 ? figure_.slow_speed : speed(); }
   /// Of the loop, from 0 to 1.
+  const World& world() const { return run_.world(); }
   float progress() const;
   const std::vector<lesson::ShownCard::Row>& numbers() const { return numbers_; }
   std::string numbers_in_words() const;

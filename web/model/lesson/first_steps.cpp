@@ -44,10 +44,8 @@ std::string_view FirstSteps::words(const Now& now) const {
   switch (step_) {
     case Step::crash:
       if (now.selected) return now.phone ? tr("Now choose Crash.") : tr("Now press Crash, or C.");
-      if (leader_)
-        return now.phone ? tr("Tap the leader's crown, then Crash.")
-                         : tr("Click the leader (it wears the crown), then Crash.");
-      if (elects_ && now.playing) return tr("The nodes are electing a leader. It will wear a crown.");
+      if (leader_) return now.phone ? tr("Tap the leader, then Crash.") : tr("Click the leader, then Crash.");
+      if (elects_ && now.playing) return tr("The nodes are electing a leader.");
       return now.phone ? tr("Tap a node, then Crash.") : tr("Click a node, then Crash. Watch what the others do.");
     case Step::watch:
       if (!now.playing)
@@ -56,7 +54,7 @@ std::string_view FirstSteps::words(const Now& now) const {
         return now.phone ? tr("Watch them elect a new leader.")
                          : tr("Watch the others elect a new leader. Press + to go faster.");
       return now.phone ? tr("Watch what they do.") : tr("Watch what the others do. Press + to go faster.");
-    case Step::rewind: return now.phone ? tr("Drag the timeline back.") : tr("Drag the timeline back to see it again.");
+    case Step::rewind: return now.phone ? tr("Drag the time bar back.") : tr("Drag the time bar back to see it again.");
     case Step::share:
       return now.phone ? tr("Press Share to send this run.")
                        : tr("Press Share, at the top, for a link to exactly this run.");

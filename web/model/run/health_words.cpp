@@ -41,7 +41,7 @@ void put_before(RunVerdict& verdict, std::string badge, std::string sentence) {
     return;
   }
   verdict.badge = std::move(badge);
-  verdict.sentence = std::move(sentence) + " " + verdict.sentence;
+  verdict.sentence = verdict.sentence.empty() ? std::move(sentence) : std::move(sentence) + " " + verdict.sentence;
 }
 
 /// No request of a group of clients succeeded.

@@ -49,6 +49,16 @@ void add_kind(std::vector<const Label*>& kinds, const Label* kind) {
   kinds.insert(ranked ? std::find_if(kinds.begin(), kinds.end(), after) : kinds.end(), kind);
 }
 
+bool tells_of_new_leader(const Record& r) {
+  static const std::vector<std::string_view> kNotes = [] {
+    std::vector<std::string_view> notes;
+    for (const Family* family : families())
+      if (family->leader_notes) notes.push_back(family->leader_notes->won);
+    return notes;
+  }();
+  return r.kind == RecordKind::note && std::find(kNotes.begin(), kNotes.end(), r.label->name) != kNotes.end();
+}
+
 }  // namespace
 
 UserRequests::UserRequests(std::span<const HostSpec> hosts) {
@@ -137,6 +147,7 @@ void RunIndex::cut_off(const Recorder& recorder, RecordId from, Time at) {
   if (first >= kBins || from >= seen_) return;
   std::fill(bins_.begin() + static_cast<std::ptrdiff_t>(first), bins_.end(), Bin{});
   std::erase_if(marks_, [&](const Mark& m) { return m.record >= from; });
+  std::erase_if(elections_, [&](const Election& e) { return e.record >= from; });
   // Recount the part of the bin that is still valid.
   recorder.for_each(recorder.first_at(width_ * static_cast<std::int64_t>(first)), from, [&](RecordId, const Record& r) {
     count(bins_[first], recorder, r);
@@ -163,6 +174,7 @@ void RunIndex::take(const Recorder& recorder, RecordId id, const Record& r) {
   while (r.time >= width_ * static_cast<std::int64_t>(kBins)) widen();
   count(bins_[static_cast<std::size_t>(r.time / width_)], recorder, r);
   if (is_mark(r.kind)) marks_.push_back({r.time, id, r.kind});
+  if (tells_of_new_leader(r)) elections_.push_back({r.time, id, r.node});
   if (r.kind == RecordKind::sent && std::find(kinds_.begin(), kinds_.end(), r.label) == kinds_.end())
     add_kind(kinds_, r.label);
 }

@@ -44,6 +44,12 @@ class RunIndex {
     RecordKind kind{};
   };
 
+  struct Election {
+    Time at{};
+    RecordId record = kNoRecord;
+    NodeId winner = kNobody;
+  };
+
   /// Reads the records that came since the last call. `hosts` are those of the run.
   void follow(const Recorder& recorder, std::span<const HostSpec> hosts);
   void follow(const Timeline& timeline) { follow(timeline.recorder(), timeline.world().hosts()); }
@@ -69,6 +75,8 @@ class RunIndex {
   const UserRequests& requests() const { return requests_; }
   /// Faults and violations, in order of time.
   std::span<const Mark> marks() const { return marks_; }
+  /// In order of time.
+  std::span<const Election> elections() const { return elections_; }
   /// A message kind's number, in order of first appearance: its hue. 0 for one that was never sent.
   std::uint64_t kind_number(const Label& kind) const;
   const std::vector<const Label*>& kinds() const { return kinds_; }
@@ -82,6 +90,7 @@ class RunIndex {
   Duration width_ = us(100);
   UserRequests requests_;
   std::vector<Mark> marks_;
+  std::vector<Election> elections_;
   std::vector<const Label*> kinds_;
   RecordId seen_ = 0;
   std::uint32_t run_ = 0;

@@ -84,7 +84,7 @@ constexpr SampleFile kSamples[] = {
            "producer had to wait for 16 s.")},
     {"traces", "sample-traces.json", sample_traces,
      later("The payment service, which takes 300 ms in every fifth checkout. These 30 traces now run as a system that "
-           "you can break. Press Begin in the side panel to read the report.")},
+           "you can break. Begin the lesson to read the report.")},
     {"rules", "sample-rules.yml", sample_rules,
      later("Yes, but 31 s late. OrdersPileUp pages you. DatabaseDown never does, because it waits for a minute and the "
            "database is back after 15 s.")},

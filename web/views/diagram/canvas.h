@@ -52,6 +52,10 @@ struct Meaning {
     Box box;
     NodeId node = kNobody;
   };
+  struct Event {
+    Box box;
+    RecordId record = kNoRecord;
+  };
   struct Axis {
     Box box;
     Time from{};
@@ -60,6 +64,7 @@ struct Meaning {
 
   std::vector<Mark> marks;  ///< The later ones lie on top.
   std::vector<Node> nodes;
+  std::vector<Event> events;
   std::vector<Axis> axes;
   std::vector<Mark> queries;  ///< Their words are a line for the console.
   std::vector<Mark> texts;    ///< Those that stand still.
@@ -130,6 +135,8 @@ class Canvas {
   void node(const Box& box, NodeId node) { meaning_.nodes.push_back({box, node}); }
   /// A tap here asks the console this line.
   void query(const Box& box, std::string line) { meaning_.queries.push_back({box, std::move(line)}); }
+  /// Where a record of the run can be selected. That of a sending stands for its message.
+  void event(const Box& box, RecordId record) { meaning_.events.push_back({box, record}); }
   /// Dragging in this box moves time.
   void time_axis(const Box& box, Time from, Time to) { meaning_.axes.push_back({box, from, to}); }
   /// Adds to the description for screen readers.

@@ -186,9 +186,10 @@ void PartsCanvas::draw_tools(const PanelContext& context, const Box& pane) {
     ImGui::SetCursorScreenPos({x, pane.min.y + 4});
     return button(context.ui, id, look);
   };
-  if (tool("parts.nodes", {.icon = ICON_NETWORK,
-                           .label = context.phone ? "" : tr("Nodes"),
-                           .tip = tr("Show each node and message, and cut links")}))
+  // The workbench has a switch for this.
+  if (!context.panes.is_workbench() && tool("parts.nodes", {.icon = ICON_NETWORK,
+                                                            .label = context.phone ? "" : tr("Nodes"),
+                                                            .tip = tr("Show each node and message, and cut links")}))
     context.ask(request::TogglePane{request::Pane::parts});
   if (drawing_.on()) {
     if (!context.phone && tool("parts.redo", {.icon = ICON_REDO_2, .tip = tr("Redo")})) context.ask(request::Redo{});
@@ -284,7 +285,8 @@ void PartsCanvas::draw(const PanelContext& context, const StageContext& stage, R
       toggle(i);
   }
   if (!stage.bare) draw_tools(context, pane);
-  const bool has_buttons = !stage.bare && selected_node(context) != kNobody && !(picks_several_ && drawing_.on());
+  const bool has_buttons =
+      !stage.bare && !stage.has_verb_bar && selected_node(context) != kNobody && !(picks_several_ && drawing_.on());
   if (has_buttons) draw_node_buttons(context, pane);
   if (drawing_.on() && !stage.bare) {
     if (!has_buttons) draw_frame_buttons(context, pane);

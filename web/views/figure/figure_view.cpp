@@ -6,6 +6,7 @@
 #include <chrono>
 #include <cmath>
 #include <string>
+#include <utility>
 
 #include "icons.h"
 #include "imgui_internal.h"
@@ -61,8 +62,42 @@ class FigurePainter {
     const std::optional<DiagramInput> input = frame_.draw_picture(rect);
     shows_diagrams_ = input.has_value();
     if (input && input->seek) seek(std::clamp(*input->seek, player_.figure().from, player_.end()));
-    if (input && input->tapped != kNobody)
-      requests_.push_back(request::UseFigure{.what = request::UseFigure::What::tap, .node = input->tapped});
+    draw_offer(rect);
+    if (input && input->tapped != kNobody) tap(input->tapped);
+  }
+
+  void crash_or_restart(NodeId node) {
+    requests_.push_back(request::UseFigure{.what = request::UseFigure::What::tap, .node = node});
+  }
+
+  /// A mouse is told beforehand what a click does. A finger cannot hover, so it gets a button.
+  void tap(NodeId node) {
+    const ImGuiIO& io = ImGui::GetIO();
+    if (io.MouseSource != ImGuiMouseSource_TouchScreen || !ImGui::IsMouseReleased(0)) return crash_or_restart(node);
+    storage_.SetInt(ImHashStr("offer.node"), static_cast<int>(index_of(node)));
+    storage_.SetFloat(ImHashStr("offer.x"), io.MouseClickedPos[0].x - frame_.rect.min.x);
+    storage_.SetFloat(ImHashStr("offer.y"), io.MouseClickedPos[0].y - frame_.rect.min.y);
+  }
+
+  /// Until the next press. It stands on the side of the finger that the mark's explanation leaves free.
+  void draw_offer(const Rect& room) {
+    constexpr float kFromFinger = 16;
+    const int offered = storage_.GetInt(ImHashStr("offer.node"), -1);
+    if (offered < 0 || std::cmp_greater_equal(offered, player_.world().nodes())) return;
+    const NodeId node = node_id(static_cast<std::size_t>(offered));
+    const std::string& name = player_.world().host(node).name;
+    const std::string label = is_off(player_.world().state(node)) ? trf("Restart {}", name) : trf("Crash {}", name);
+    const ButtonLook look{.label = label, .kind = ButtonKind::primary, .height = Ui::kFinger};
+    const float width = button_width(ui_, look);
+    const float x = frame_.rect.min.x + storage_.GetFloat(ImHashStr("offer.x")) - width / 2;
+    float y = frame_.rect.min.y + storage_.GetFloat(ImHashStr("offer.y"));
+    y += y > ImGui::GetIO().DisplaySize.y / 2 ? kFromFinger : -kFromFinger - look.height;
+    ImGui::SetCursorScreenPos({std::max(room.min.x, std::min(x, room.max.x - width)),
+                               std::max(frame_.rect.min.y, std::min(y, room.max.y - look.height))});
+    const bool pressed = button(ui_, "figure.offer", look);
+    if (pressed) crash_or_restart(node);
+    has_used_offer_ = pressed;
+    if (pressed || (ImGui::IsMouseClicked(0) && !ImGui::IsItemActive())) storage_.SetInt(ImHashStr("offer.node"), -1);
   }
 
   /// The line between the picture and the controls. Dragging it moves time, and so do the arrow keys.
@@ -156,9 +191,11 @@ class FigurePainter {
     const bool on_node = !shows_diagrams_ && std::hypot(io.MousePos.x - node.x, io.MousePos.y - node.y) < kOnNode &&
                          ImGui::IsWindowHovered(ImGuiHoveredFlags_AllowWhenBlockedByActiveItem);
     if (on_node) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
-    const bool pressed = button(ui_, id, look) || (on_node && ImGui::IsMouseReleased(0));
-    const bool has_scrolled = ImGui::IsMouseReleased(0) && io.MouseDragMaxDistanceSqr[0] > 100;
-    if (pressed && !has_scrolled) set(i, down ? 0 : 1);
+    const bool pressed = button(ui_, id, look);
+    if (ImGui::IsMouseReleased(0) && io.MouseDragMaxDistanceSqr[0] > 100) return;  // It has scrolled.
+    if (pressed) set(i, down ? 0 : 1);
+    if (on_node && ImGui::IsMouseReleased(0) && !has_used_offer_)
+      tap(player_.world().find(player_.figure().controls[i].label));
   }
 
   /// From right to left. Returns their left edge.
@@ -212,7 +249,9 @@ class FigurePainter {
   const Fonts& fonts_ = ui_.theme.fonts;
   const Palette& colours_ = ui_.theme.colours;
   ImDrawList& list_ = *ImGui::GetWindowDrawList();
+  ImGuiStorage& storage_ = *ImGui::GetStateStorage();
   bool shows_diagrams_ = false;
+  bool has_used_offer_ = false;
 };
 
 }  // namespace

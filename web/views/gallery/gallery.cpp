@@ -205,7 +205,6 @@ void Gallery::draw_content(const PanelContext& context, bool reduced_motion) {
 void Gallery::begin_lesson(const PanelContext& context, const GalleryEntry& entry) {
   const LessonPlace place = place_to_continue(entry);
   context.ask(request::Open{place.scenario});
-  if (context.phone) context.ask(request::ShowView{"lesson"});
   context.ask(request::Learn{
       place.step == 0 && entry.topic == "on_call" ? request::Learn::What::resume : request::Learn::What::go,
       place.step,

@@ -7,18 +7,20 @@
 #include "core/timeline/health.h"
 #include "icons.h"
 #include "web/base/format.h"
-#include "web/base/render/ground.h"
 #include "web/base/time_axis.h"
 #include "web/base/words.h"
 #include "web/model/futures/future_lanes.h"
+#include "web/model/run/key_moments.h"
 #include "web/views/common/withheld_verdict.h"
 #include "web/views/panels/transport.h"
 
 namespace netsplit {
 namespace {
 
-constexpr float kMarks = 10;  ///< height of the row of marks above the bars
-constexpr float kTicks = 14;  ///< height of the row of labels below
+constexpr float kBarHeight = 16;    ///< of an alarm; all else is thinner, so that hue is not the only sign
+constexpr float kMarks = 10;        ///< height of the row of marks above the bar
+constexpr float kMomentNames = 15;  ///< height of the row of names above those
+constexpr float kTicks = 14;        ///< height of the row of labels below
 
 constexpr float kLaneText = 8;  ///< between a branch's line and its label
 
@@ -50,23 +52,10 @@ RunIndex::Bin column(const RunIndex& index, Time from, Time to) {
   for (std::size_t i = first; i < std::min(last, bins.size()); ++i) {
     sum.events += bins[i].events;
     sum.dropped += bins[i].dropped;
+    sum.ok += bins[i].ok;
+    sum.fail += bins[i].fail + bins[i].unknown;
   }
   return sum;
-}
-
-float bar_height(std::uint32_t count, std::uint32_t most, float room) {
-  if (count == 0) return 0;
-  const float share = std::log2(1.0f + static_cast<float>(count)) / std::log2(1.0f + static_cast<float>(most));
-  return std::max(1.0f, share * room);
-}
-
-constexpr float kColumn = 3;
-
-std::vector<RunIndex::Bin> columns_of(const RunIndex& index, const Track& track) {
-  std::vector<RunIndex::Bin> sums;
-  for (float x = track.rect.min.x; x + kColumn <= track.rect.max.x && track.at(x) <= track.horizon; x += kColumn)
-    sums.push_back(column(index, track.at(x), track.at(x + kColumn)));
-  return sums;
 }
 
 /// A stretch of the track in which health has a period.
@@ -113,72 +102,93 @@ const RunHealth* shown_health(const PanelContext& context) {
   return context.lesson.picture() ? nullptr : context.verdict.health;
 }
 
-/// An alarm is a red area with a thick base. A disruption that is no alarm is a thin amber line.
+/// Fills a stretch of the bar, around its middle line.
+void fill_bar(const Track& track, float from, float to, float height, ImU32 ink) {
+  const float middle = (track.rect.min.y + track.rect.max.y) / 2;
+  ImGui::GetWindowDrawList()->AddRectFilled({from, middle - height / 2}, {to, middle + height / 2}, ink, 2);
+}
+
+/// Green from the first request that succeeded, and amber where some failed. Without users it says only what has been simulated.
+void draw_service(const PanelContext& context, const Track& track) {
+  constexpr float kColumn = 4;
+  constexpr float kPlainHeight = 8;
+  const Theme& theme = context.ui.theme;
+  const float edge = track.x(std::min(track.horizon, context.timeline.furthest()));
+  fill_bar(track, track.rect.min.x, track.rect.max.x, kPlainHeight, context.colours().hairline);
+  fill_bar(track, track.rect.min.x, edge, kPlainHeight, mixed(context.colours().faint, context.colours().accent, 0.3f));
+  const RunHealth* health = shown_health(context);
+  if (!health) return;
+  bool is_served = false;
+  for (float x = track.rect.min.x; x < edge; x += kColumn) {
+    const RunIndex::Bin ended = column(context.index, track.at(x), track.at(x + kColumn));
+    if (ended.ok > 0 && !std::exchange(is_served, true)) {
+      fill_bar(track, x, edge, kPlainHeight, theme.tone(Tone::good));
+      context.ui.log.add("scrubber.served", {x, track.rect.min.y}, {edge, track.rect.max.y});
+    }
+    if (ended.fail > 0) fill_bar(track, x, std::min(edge, x + kColumn + 1), kPlainHeight, theme.tone(Tone::waiting));
+  }
+}
+
+/// An alarm is red and thick. A disruption that is no alarm is amber, and thinner.
 void draw_health_bands(const PanelContext& context, const Track& track) {
-  ImDrawList& out = *ImGui::GetWindowDrawList();
   for (const bool alarms : {false, true}) {
-    const ImU32 ink = context.ui.theme.tone(alarms ? Tone::bad : Tone::waiting);
     int number = 0;
     for (const HealthBand& band : health_bands(shown_health(context), track, alarms)) {
-      const ImVec2 min{band.from, track.rect.min.y};
-      const ImVec2 max{band.to, track.rect.max.y};
-      if (alarms) out.AddRectFilled(min, max, faded(ink, 0.3f));
-      out.AddRectFilled({min.x, max.y - (alarms ? 6.0f : 3.0f)}, max, ink);
-      context.ui.log.add(fmt::format("scrubber.{}.{}", alarms ? "alarm" : "disruption", ++number), min, max);
+      fill_bar(track, band.from, band.to, alarms ? kBarHeight : kBarHeight - 4,
+               context.ui.theme.tone(alarms ? Tone::bad : Tone::waiting));
+      context.ui.log.add(fmt::format("scrubber.{}.{}", alarms ? "alarm" : "disruption", ++number),
+                         {band.from, track.rect.min.y}, {band.to, track.rect.max.y});
     }
   }
 }
 
-/// Draws the run being computed, as far as it has got, as a line over the open run's bars.
-void draw_pending_run(const PanelContext& context, const Track& track, const std::vector<RunIndex::Bin>& columns,
-                      std::uint32_t most, Time reached) {
-  ImDrawList& out = *ImGui::GetWindowDrawList();
-  const auto draw_line = [&](std::uint32_t RunIndex::Bin::*count, ImU32 ink) {
-    for (std::size_t i = 0; i < columns.size(); ++i) {
-      const float x = track.rect.min.x + kColumn * static_cast<float>(i);
-      if (track.at(x) > reached) break;
-      out.PathLineTo({x + kColumn / 2, track.rect.max.y - bar_height(columns[i].*count, most, track.rect.height())});
-    }
-    out.PathStroke(ink, 0, 1.5f);
-  };
-  draw_line(&RunIndex::Bin::dropped, context.colours().muted);
-  draw_line(&RunIndex::Bin::events, context.colours().text);
-  context.ui.log.add("scrubber.coming", track.rect.min, {track.x(reached), track.rect.max.y});
-}
-
-/// The bars count events, and their grey part the lost messages. Those are not red, because users often do not notice them.
-void draw_bars(const PanelContext& context, const Track& track, Time now) {
-  ImDrawList& out = *ImGui::GetWindowDrawList();
-  const std::vector<RunIndex::Bin> sums = columns_of(context.index, track);
+/// A line under the bar says how far the run of a changed setting has been computed.
+void draw_pending_run(const PanelContext& context, const Track& track) {
   const auto behind = context.futures.behind();
-  const bool coming = behind && behind->number > 0;
-  const std::vector<RunIndex::Bin> others =
-      coming ? columns_of(behind->run.index, track) : std::vector<RunIndex::Bin>();
-  std::uint32_t most = 8;
-  for (const RunIndex::Bin& sum : sums) most = std::max(most, sum.events);
-  for (const RunIndex::Bin& sum : others) most = std::max(most, sum.events);
-  const float room = track.rect.height();
-  const std::vector<HealthBand> alarms = health_bands(shown_health(context), track, true);
-  auto alarm = alarms.begin();
-  for (std::size_t i = 0; i < sums.size(); ++i) {
-    const RunIndex::Bin& sum = sums[i];
-    if (sum.events == 0) continue;
-    const float x = track.rect.min.x + kColumn * static_cast<float>(i);
-    const bool past = track.at(x) <= now;
-    const float height = bar_height(sum.events, most, room);
-    while (alarm != alarms.end() && alarm->to < x + 1) ++alarm;
-    const bool alarmed = alarm != alarms.end() && alarm->from <= x + 1;
-    const ImU32 hue = alarmed ? context.ui.theme.tone(Tone::bad) : context.colours().accent;
-    const ImU32 ink = past ? mixed(context.colours().faint, hue, alarmed ? 0.8f : 0.45f) : context.colours().faint;
-    out.AddRectFilled({x, track.rect.max.y - height}, {x + kColumn - 1, track.rect.max.y},
-                      past ? ink : faded(ink, 0.75f));
-    if (sum.dropped) {
-      const float lost = std::min(height, bar_height(sum.dropped, most, room));
-      out.AddRectFilled({x, track.rect.max.y - lost}, {x + kColumn - 1, track.rect.max.y},
-                        faded(context.colours().muted, past ? 0.9f : 0.5f));
+  if (!behind || behind->number == 0) return;
+  const ImVec2 max{track.x(behind->run.timeline->furthest()), track.rect.max.y};
+  ImGui::GetWindowDrawList()->AddRectFilled({track.rect.min.x, max.y - 2}, max, context.colours().text);
+  context.ui.log.add("scrubber.coming", track.rect.min, max);
+}
+
+/// Names the most important moments for which there is room, in the row that begins at `y`.
+void draw_moment_names(const PanelContext& context, const Track& track, float y) {
+  constexpr std::size_t kMostNamed = 5;
+  constexpr int kMostTried = 24;
+  constexpr float kWidestName = 190;
+  constexpr float kBetweenNames = 10;
+  ImDrawList& out = *ImGui::GetWindowDrawList();
+  ImFont* font = context.fonts().regular12;
+  std::vector<HealthBand> named;
+  const auto is_free = [&](float from, float to) {
+    return from >= track.rect.min.x - 8 && to <= track.rect.max.x + 8 &&
+           std::none_of(named.begin(), named.end(), [&](const HealthBand& other) {
+             return from < other.to + kBetweenNames && other.from < to + kBetweenNames;
+           });
+  };
+  int tried = 0;
+  std::vector<Time> times;
+  for (const KeyMoment& moment : key_moments(context.timeline, context.scenario, context.index, context.verdict)) {
+    const bool is_broken = moment.kind == KeyMoment::Kind::broken_claim;
+    if (std::find(times.begin(), times.end(), moment.at) != times.end() || (is_broken && withholds_verdict(context)))
+      continue;
+    if (named.size() == kMostNamed || ++tried > kMostTried) break;
+    const std::string words = tell(context.timeline, moment);
+    const float width = std::min({kWidestName, track.rect.width() / 2, text_width(font, words) + 1});
+    const float x = context.ui.theme.snap(track.x(moment.at));
+    // A fault's name ends at its mark if it can, which leaves the room after it to what follows from it.
+    const float before = x + 4 - width;
+    for (const float left : {moment.command ? before : x - 4, moment.command ? x - 4 : before, x + kBetweenNames + 4}) {
+      if (!is_free(left, left + width)) continue;
+      const ImU32 ink = is_broken ? context.ui.theme.tone(Tone::bad) : context.colours().muted;
+      draw_text_cut(out, font, {std::round(left), y}, width, ink, words);
+      out.AddRectFilled({x, y + kMomentNames}, {x + 1, track.rect.min.y + 4}, ink);
+      context.ui.log.add("scrubber.moment." + words, {left, y}, {left + width, y + kMomentNames});
+      named.push_back({left, left + width});
+      times.push_back(moment.at);
+      break;
     }
   }
-  if (coming) draw_pending_run(context, track, others, most, behind->run.timeline->furthest());
 }
 
 void draw_mark(const PanelContext& context, ImDrawList& out, ImVec2 at, RecordKind kind) {
@@ -207,7 +217,7 @@ const RunIndex::Mark* draw_marks(const PanelContext& context, const Track& track
     if (mark.kind == RecordKind::violated ? withheld : x - last < kBurst) continue;
     last = x;
     draw_mark(context, out, {x, y}, mark.kind);
-    if (std::abs(mouse.x - x) < 6 && std::abs(mouse.y - y) < 10) near = &mark;
+    if (std::abs(mouse.x - x) < 6 && std::abs(mouse.y - y) < 8) near = &mark;
   }
   return near;
 }
@@ -224,7 +234,7 @@ const ScriptedCommand* draw_plans(const PanelContext& context, const Track& trac
       continue;
     last = x;
     out.AddQuad({x, y - 4.5f}, {x + 4.5f, y}, {x, y + 4.5f}, {x - 4.5f, y}, context.ui.theme.tone(Tone::waiting), 1.2f);
-    if (std::abs(mouse.x - x) < 6 && std::abs(mouse.y - y) < 10) near = &planned;
+    if (std::abs(mouse.x - x) < 6 && std::abs(mouse.y - y) < 8) near = &planned;
   }
   return near;
 }
@@ -249,33 +259,10 @@ void draw_ticks(const PanelContext& context, const Track& track, float y) {
   }
 }
 
-/// Shades the part of the run where only landmarks are kept, and the part that is not simulated yet.
-void draw_ground(const PanelContext& context, const Track& track) {
-  ImDrawList& out = *ImGui::GetWindowDrawList();
-  const float edge = track.x(context.timeline.furthest());
-  fill_ground(out, track.rect.min, track.rect.max, context.colours().background);
-  out.AddRectFilled({edge, track.rect.max.y - context.ui.theme.hairline()}, track.rect.max, context.colours().faint);
-  out.AddRectFilled({track.rect.min.x, track.rect.max.y - 1}, {edge, track.rect.max.y}, context.colours().accent);
-  const Recorder& recorder = context.timeline.recorder();
-  if (recorder.detailed_from() == 0) return;
-  const Record* first = recorder.find(recorder.detailed_from());
-  if (!first) return;
-  const float x = track.x(first->time);
-  for (float at = track.rect.min.x; at < x; at += 6) {
-    out.AddLine({at, track.rect.max.y}, {std::min(at + 6, x), track.rect.min.y}, faded(context.colours().muted, 0.35f));
-  }
-}
-
 void draw_playhead(const PanelContext& context, const Track& track, Time now) {
-  ImDrawList& out = *ImGui::GetWindowDrawList();
-  const Palette& p = context.colours();
-  const float edge = context.ui.theme.snap(track.x(context.timeline.furthest()));
-  if (!context.timeline.at_live_edge()) {
-    out.AddRectFilled({edge, track.rect.min.y}, {edge + 1, track.rect.max.y}, context.ui.theme.tone(Tone::active));
-  }
-  const float x = context.ui.theme.snap(track.x(now));
-  out.AddRectFilled({x - 1, track.rect.min.y - 4}, {x + 1, track.rect.max.y + 2}, p.text);
-  out.AddCircleFilled({x, track.rect.min.y - 4}, 5, p.text, 20);
+  const ImVec2 at{context.ui.theme.snap(track.x(now)), (track.rect.min.y + track.rect.max.y) / 2};
+  ImGui::GetWindowDrawList()->AddCircleFilled(at, 9, context.colours().surface, 24);
+  ImGui::GetWindowDrawList()->AddCircleFilled(at, 7.5f, context.colours().text, 24);
 }
 
 std::string health_words_of(const HealthPeriod& period) {
@@ -365,18 +352,22 @@ void draw_scrubber(const PanelContext& context, Rect rect) {
   const float bottom = rect.max.y;
   if (context.panes.futures > 0) rect.max.y -= lane * static_cast<float>(context.panes.futures);
   Track track{
-      {{rect.min.x + 8, rect.min.y + kMarks}, {rect.max.x - 8, rect.max.y - kTicks}},
+      {{rect.min.x + 8, rect.max.y - kTicks - kBarHeight}, {rect.max.x - 8, rect.max.y - kTicks}},
       scrubber_span(std::max(context.timeline.furthest(), now), last_planned(context.scenario), context.scenario.until),
       context.lesson.hides_future() ? now : kForever};
   ImGui::SetCursorScreenPos(rect.min);
   ImGui::InvisibleButton("scrubber", {rect.width(), rect.height()});
   const bool active = ImGui::IsItemActive();
-  draw_ground(context, track);
-  draw_bars(context, track, now);
+  const float marks = track.rect.min.y - kMarks / 2;
+  draw_service(context, track);
   draw_health_bands(context, track);
+  draw_pending_run(context, track);
+  // In a lesson, a name could answer a question.
+  if (const float y = track.rect.min.y - kMarks - kMomentNames; y >= rect.min.y && !context.lesson.active())
+    draw_moment_names(context, track, y);
   draw_playhead(context, track, now);
-  const RunIndex::Mark* mark = draw_marks(context, track, rect.min.y + kMarks / 2);
-  const ScriptedCommand* plan = draw_plans(context, track, rect.min.y + kMarks / 2);
+  const RunIndex::Mark* mark = draw_marks(context, track, marks);
+  const ScriptedCommand* plan = draw_plans(context, track, marks);
   if (ImGui::IsItemActivated() && mark) {
     context.selection.record(mark->record);
     context.ask(request::SeekRecord{mark->record});
@@ -385,7 +376,7 @@ void draw_scrubber(const PanelContext& context, Rect rect) {
     context.ask(request::Seek{track.at(ImGui::GetIO().MousePos.x)});
   }
   hover_tooltip(context, track, mark, plan);
-  context.ui.log.add("scrubber", track.rect.min, track.rect.max);
+  context.ui.log.add("scrubber", {track.rect.min.x, marks - kMarks / 2}, {track.rect.max.x, rect.max.y});
   for (std::size_t i = 0; i < std::min(lanes.size(), context.panes.futures); ++i) {
     const float y = rect.max.y + lane * static_cast<float>(i);
     draw_lane(context, track, lanes[i], {{rect.min.x, y}, {rect.max.x, std::min(y + lane, bottom)}});

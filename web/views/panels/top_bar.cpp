@@ -128,6 +128,20 @@ float draw_actions(const PanelContext& context, Rect rect) {
     x -= kBetweenButtons;
     return pressed;
   };
+  const ButtonLook share{.icon = ICON_SHARE_2,
+                         .label = context.phone ? "" : tr("Share"),
+                         .tip = tr("Get a link that replays exactly this run"),
+                         .kind = ButtonKind::primary};
+  if (context.panes.is_workbench() && !context.phone) {
+    if (place("top.share", share)) context.ask(request::Show{Sheet::share});
+    if (place("top.menu", {.icon = ICON_MENU, .label = tr("Tools"), .kind = ButtonKind::quiet}))
+      ImGui::OpenPopup("menu");
+    const ButtonLook edit{
+        .icon = ICON_PENCIL, .label = tr("Edit"), .tip = tr("Change the scenario's text"), .kind = ButtonKind::quiet};
+    // The picture of parts has a button that edits it.
+    if (!context.panes.parts && place("top.edit", edit)) context.ask(request::Show{Sheet::source});
+    return x;
+  }
   if (place("top.menu", {.icon = ICON_MENU, .tip = tr("Menu"), .kind = ButtonKind::quiet})) ImGui::OpenPopup("menu");
   const bool has_own_screen = context.figure || context.incident;
   if (!context.phone && !has_own_screen) {
@@ -141,10 +155,6 @@ float draw_actions(const PanelContext& context, Rect rect) {
     toggle("top.lesson", ICON_PANEL_LEFT, tr("About this scenario"), context.panes.lesson, request::Pane::lesson);
     x -= 8;
   }
-  const ButtonLook share{.icon = ICON_SHARE_2,
-                         .label = context.phone ? "" : tr("Share"),
-                         .tip = tr("Get a link that replays exactly this run"),
-                         .kind = ButtonKind::primary};
   if (place("top.share", share)) context.ask(request::Show{Sheet::share});
   if (context.phone && !has_own_screen) return x;  // on a phone the rest is in the menu
   const ButtonLook save{.icon = ICON_DOWNLOAD,
@@ -195,48 +205,22 @@ void draw_verdict(const PanelContext& context, const RunVerdict& verdict, ImVec2
     badge(context.ui, tone, icon, verdict.badge);
   }
   context.ui.log.add("top.verdict", ImGui::GetItemRectMin(), ImGui::GetItemRectMax());
-  if (ImGui::IsItemClicked() && (verdict.witness != kNoRecord || verdict.finding)) {
-    if (verdict.finding) {
-      if (*verdict.finding != kNobody) context.selection.node(*verdict.finding);
-      context.ask(request::Seek{context.timeline.world().now()});
-    } else {
-      context.selection.record(verdict.witness);
-      context.ask(request::SeekRecord{verdict.witness});
-    }
-    if (!context.panes.embed) context.ask(request::ShowView{"why"});
-  }
+  if (ImGui::IsItemClicked() && (verdict.witness != kNoRecord || verdict.finding)) ask_why(context, verdict);
   tooltip(context.ui, verdict.sentence);
 }
 
-/// Draws the button that starts or stops shrinking beside a broken claim, if there is room.
-void draw_shrink(const PanelContext& context, const RunVerdict& verdict, ImVec2 at, float room) {
-  using What = request::Shrink::What;
-  const bool working = context.shrinking && context.shrinking->working();
-  const bool in_tour = context.lesson.active() && context.scenario.topic == tour_path().id;
-  const bool offered = !verdict.claim.empty() && !context.is_shrunk_run() && !in_tour && !context.panes.drawing;
-  if (context.panes.embed || !(working || offered)) return;
-  ButtonLook look{.icon = working ? ICON_X : ICON_MINIMIZE,
-                  .label = working ? tr("Cancel") : tr("Shrink"),
-                  .tip = working ? tr("Stop looking for a smaller run")
-                                 : tr("Look for the smallest run that breaks the same claim"),
-                  .kind = ButtonKind::quiet};
-  if (button_width(context.ui, look) > room) look.label = {};
-  if (button_width(context.ui, look) > room) return;
-  ImGui::SetCursorScreenPos(at);
-  if (button(context.ui, "top.shrink", look)) context.ask(request::Shrink{working ? What::cancel : What::begin});
-}
-
 /// Draws the scenario's title, and its verdict.
-void draw_run(const PanelContext& context, Rect room) {
+void draw_run(const PanelContext& context, Rect room, bool has_badge) {
   const std::string& title = context.scenario.title.empty() ? context.scenario.name : context.scenario.title;
-  if (context.figure || context.incident) return static_cast<void>(draw_title(context, title, room));
+  if (context.figure || context.incident || !has_badge) return static_cast<void>(draw_title(context, title, room));
   const RunVerdict verdict = shown_verdict(context);
   const float wanted = badge_size(context.ui, verdict.badge).x + 8;
   const float for_badge = room.width() - 12 - wanted > 220 ? wanted : 34;
   const float x = draw_title(context, title, {room.min, {room.max.x - 12 - for_badge, room.max.y}}) + 8;
   draw_verdict(context, verdict, {x, room.min.y + 11}, room.max.x - x);
   const float after = ImGui::GetItemRectMax().x + 4;
-  draw_shrink(context, verdict, {after, (room.min.y + room.max.y - context.ui.pressable(32)) / 2}, room.max.x - after);
+  if (context.panes.is_workbench() && !context.phone) return;  // The foot bar has the button.
+  draw_shrink_button(context, {{after, (room.min.y + room.max.y - context.ui.pressable(32)) / 2}, room.max}, false);
 }
 
 }  // namespace
@@ -251,7 +235,37 @@ RunVerdict shown_verdict(const PanelContext& context) {
   return context.panes.drawing ? for_drawing(context.verdict, context.timeline, context.scenario) : context.verdict;
 }
 
-void draw_top_bar(const PanelContext& context, Rect rect, std::string_view other_subject) {
+void ask_why(const PanelContext& context, const RunVerdict& verdict) {
+  if (verdict.finding) {
+    if (*verdict.finding != kNobody) context.selection.node(*verdict.finding);
+    context.ask(request::Seek{context.timeline.world().now()});
+  } else if (verdict.witness != kNoRecord) {
+    context.selection.record(verdict.witness);
+    context.ask(request::SeekRecord{verdict.witness});
+  }
+  if (!context.panes.embed) context.ask(request::ShowView{"why"});
+}
+
+bool draw_shrink_button(const PanelContext& context, Rect room, bool at_right) {
+  using What = request::Shrink::What;
+  const bool working = context.shrinking && context.shrinking->working();
+  const bool in_tour = context.lesson.active() && context.scenario.topic == tour_path().id;
+  const bool offered =
+      !shown_verdict(context).claim.empty() && !context.is_shrunk_run() && !in_tour && !context.panes.drawing;
+  if (context.panes.embed || !(working || offered)) return false;
+  ButtonLook look{.icon = working ? ICON_X : ICON_MINIMIZE,
+                  .label = working ? tr("Cancel") : tr("Shrink"),
+                  .tip = working ? tr("Stop looking for a smaller run")
+                                 : tr("Look for the smallest run that breaks the same claim"),
+                  .kind = ButtonKind::quiet};
+  if (button_width(context.ui, look) > room.width()) look.label = {};
+  if (button_width(context.ui, look) > room.width()) return false;
+  ImGui::SetCursorScreenPos({at_right ? room.max.x - button_width(context.ui, look) : room.min.x, room.min.y});
+  if (button(context.ui, "top.shrink", look)) context.ask(request::Shrink{working ? What::cancel : What::begin});
+  return true;
+}
+
+void draw_top_bar(const PanelContext& context, Rect rect, std::string_view other_subject, bool has_badge) {
   if (begin_pane(context.ui, "top", rect.min, rect.max, context.colours().surface, {0, 0}, false)) {
     ImDrawList& out = *ImGui::GetWindowDrawList();
     const float bottom = context.ui.theme.snap(rect.max.y) - context.ui.theme.hairline();
@@ -269,7 +283,7 @@ void draw_top_bar(const PanelContext& context, Rect rect, std::string_view other
     }
     const Rect room{{x, rect.min.y}, {end, rect.max.y}};
     if (other_subject.empty())
-      draw_run(context, room);
+      draw_run(context, room, has_badge);
     else
       draw_title(context, other_subject, room);
     draw_menu(context);

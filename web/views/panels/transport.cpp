@@ -18,9 +18,14 @@ struct TimeWords {
   Tone tone = Tone::plain;
 };
 
+/// Stepping through single events goes with the views that list them.
+bool is_compact(const PanelContext& context) {
+  return context.panes.is_workbench() && !context.panes.lower && (context.phone || !context.panes.large);
+}
+
 std::string clock_words(const PanelContext& context) {
   const Time now = context.world().now();
-  if (!context.lesson.active() && !context.panes.drawing) return format_moment(now);
+  if (!context.lesson.active() && !context.panes.drawing && !is_compact(context)) return format_moment(now);
   const int decimals = context.playback.speed() < 0.1 ? 3 : context.playback.speed() < 1 ? 2 : 1;
   return fmt::format("{:.{}f} s", std::chrono::duration<double>(now).count(), decimals);
 }
@@ -44,8 +49,11 @@ TimeWords time_words(const PanelContext& context) {
   return words;
 }
 
+enum class Buttons : std::uint8_t { all, play, steps };
+
 /// Left to right from `x`; returns where it ended.
-float draw_buttons(const PanelContext& context, ImVec2 at, bool minimal) {
+float draw_buttons(const PanelContext& context, ImVec2 at, Buttons which) {
+  const bool minimal = which == Buttons::play;
   float x = at.x;
   const auto place = [&](const char* id, const ButtonLook& look) {
     ImGui::SetCursorScreenPos({x, at.y});
@@ -72,7 +80,7 @@ float draw_buttons(const PanelContext& context, ImVec2 at, bool minimal) {
                                        : tr("Play (Space)"),
                         .kind = ButtonKind::primary,
                         .width = 44};
-  if (place("transport.play", play)) context.ask(request::PlayPause{});
+  if (which != Buttons::steps && place("transport.play", play)) context.ask(request::PlayPause{});
   if (!minimal && place("transport.forward", {.icon = ICON_STEP_FORWARD,
                                               .tip = tr("Step forward one event (\xe2\x86\x92)"),
                                               .kind = ButtonKind::quiet})) {
@@ -137,18 +145,64 @@ float draw_end_of_presenting(const PanelContext& context, Rect rect) {
   return left;
 }
 
+/// A button that opens the speed, and the steps that the compact transport leaves out. Returns its left edge.
+float draw_speed_menu(const PanelContext& context, Rect rect) {
+  const ButtonLook look{.icon = ICON_GAUGE,
+                        .label = context.phone ? "" : tr("Speed"),
+                        .tip = tr("Change the speed, or step through single events"),
+                        .kind = ButtonKind::quiet};
+  const float left = rect.max.x - button_width(context.ui, look) - (context.phone ? 2.0f : 8.0f);
+  ImGui::SetCursorScreenPos({left, rect.min.y + 38 - button_height(context.ui, look) / 2});
+  if (button(context.ui, "transport.more", look)) ImGui::OpenPopup("speed");
+  const ImVec2 size{context.phone ? 290.0f : 248.0f, context.phone ? 124.0f : 108.0f};
+  ImGui::SetNextWindowPos({rect.max.x - 8, rect.min.y - 4}, ImGuiCond_Always, {1, 1});
+  ImGui::SetNextWindowSize(size);
+  if (ImGui::BeginPopup("speed", ImGuiWindowFlags_NoScrollbar | ImGuiWindowFlags_NoScrollWithMouse)) {
+    const ImVec2 at = ImGui::GetWindowPos();
+    draw_speed(context, {at.x + 12, at.y + 12}, size.x - 24 - (context.ui.pressable(28) - 28));
+    draw_buttons(context, {at.x + 12, at.y + size.y - context.ui.pressable(32) - 10}, Buttons::steps);
+    if (ImGui::IsKeyPressed(ImGuiKey_Escape, false)) ImGui::CloseCurrentPopup();
+    ImGui::EndPopup();
+  }
+  return left;
+}
+
+/// Play, the time, the time bar, and a menu for the rest.
+void draw_compact(const PanelContext& context, Rect rect) {
+  ImDrawList& out = *ImGui::GetWindowDrawList();
+  const TimeWords words = time_words(context);
+  const ImVec2 at{rect.min.x + (context.phone ? 8.0f : 16.0f), rect.min.y + (context.phone ? 6.0f : 22.0f)};
+  float x = draw_buttons(context, at, Buttons::play);
+  if (context.phone) {
+    draw_text(out, context.fonts().semibold12, {at.x, at.y + 44}, context.colours().text, words.now);
+    context.ui.log.add("transport.time", {at.x, at.y + 44}, {x, at.y + 58});
+    x += 4;
+  } else {
+    constexpr float kClock = 104;
+    draw_text_cut(out, context.fonts().semibold17, {x + 8, at.y - 2}, kClock, context.colours().text, words.now);
+    const bool is_replay = !context.seeking && !context.timeline.at_live_edge();
+    draw_text_cut(out, context.fonts().regular12, {x + 8, at.y + 19}, kClock + 8, context.colours().muted,
+                  is_replay                    ? tr("replay")
+                  : words.tone == Tone::active ? speed_words(context)
+                                               : words.place);
+    context.ui.log.add("transport.time", {x + 8, at.y}, {x + kClock, at.y + 34});
+    x += kClock + 8;
+  }
+  draw_scrubber(context, {{x, rect.min.y + 2}, {draw_speed_menu(context, rect), rect.max.y - 6}});
+}
+
 /// Beside a lesson there is less room, and the scrubber gets it first.
 void draw_wide(const PanelContext& context, Rect rect) {
   const bool beside_lesson = rect.min.x > 0;
   const bool roomy = !beside_lesson || rect.width() >= 1000;
   const bool minimal = beside_lesson && rect.width() < 760;
   if (context.panes.presenting) rect.max.x = draw_end_of_presenting(context, rect);
-  float x = draw_buttons(context, {rect.min.x + 12, rect.min.y + 18}, minimal) + 12;
+  float x = draw_buttons(context, {rect.min.x + 12, rect.min.y + 18}, minimal ? Buttons::play : Buttons::all) + 12;
   const float time = roomy ? 168 : 116;
   draw_time(context, {x, rect.min.y + 16}, time);
   x += time + 8;
   const float speed = minimal ? 0 : roomy ? 176 : 128;
-  draw_scrubber(context, {{x, rect.min.y + 8}, {rect.max.x - speed - (minimal ? 12.0f : 28.0f), rect.max.y - 2}});
+  draw_scrubber(context, {{x, rect.min.y + 4}, {rect.max.x - speed - (minimal ? 12.0f : 28.0f), rect.max.y - 2}});
   if (!minimal) draw_speed(context, {rect.max.x - speed - 12, rect.min.y + 11}, speed);
 }
 
@@ -170,7 +224,7 @@ void draw_stacked(const PanelContext& context, Rect rect) {
   context.ui.log.add("transport.time", {rect.min.x + kEdge, y}, {rect.max.x - kEdge, y + 18});
   draw_scrubber(context, {{rect.min.x + 4, rect.min.y + 28}, {rect.max.x - 4, rect.max.y - 48}});
   const float row = rect.max.y - context.ui.pressable(32) - 6;
-  draw_buttons(context, {rect.min.x + 8, row}, false);
+  draw_buttons(context, {rect.min.x + 8, row}, Buttons::all);
   const ButtonLook faster{.icon = ICON_PLUS, .tip = tr("Faster"), .kind = ButtonKind::quiet};
   const float width = button_width(context.ui, faster);
   ImGui::SetCursorScreenPos({rect.max.x - 8 - 2 * width - kBetweenControls, row});
@@ -185,7 +239,7 @@ void draw_small(const PanelContext& context, Rect rect) {
   const bool small = rect.height() > 60;
   const float y = rect.max.y - context.ui.pressable(32) - (small ? 2.0f : 8.0f);
   if (small) draw_scrubber(context, {{rect.min.x + 2, rect.min.y}, {rect.max.x - 2, rect.min.y + 42}});
-  float x = draw_buttons(context, {rect.min.x + 8, y}, true) + 4;
+  float x = draw_buttons(context, {rect.min.x + 8, y}, Buttons::play) + 4;
   ImDrawList& out = *ImGui::GetWindowDrawList();
   const float end = context.panes.embed        ? rect.max.x - context.ui.pressable(32) - 12
                     : context.panes.presenting ? draw_end_of_presenting(context, rect)
@@ -211,8 +265,10 @@ void draw_transport(const PanelContext& context, Rect rect) {
     out.AddRectFilled(rect.min, {rect.max.x, rect.min.y + line}, context.colours().hairline);
     constexpr float kLeastStacked = 100;
     const PaneChoice& panes = context.panes;
-    if (panes.embed ? panes.controls != EmbedControls::full
-                    : panes.drawing || (context.phone && rect.height() < kLeastStacked)) {
+    if (is_compact(context)) {
+      draw_compact(context, rect);
+    } else if (panes.embed ? panes.controls != EmbedControls::full
+                           : panes.drawing || (context.phone && rect.height() < kLeastStacked)) {
       draw_small(context, rect);
     } else if (context.phone) {
       draw_stacked(context, rect);

@@ -128,6 +128,9 @@ void DiagramBoard::paint(const StageContext& context, const LivePicture& live, B
   for (const Meaning::Node& node : meaning_.nodes)
     if (context.pointed == node.node || (!context.read_only && context.selection.is_node(node.node)))
       outline_mark(context, node.box, context.ui.theme.colours.accent);
+  for (const Meaning::Event& event : meaning_.events)
+    if (context.has_verb_bar && context.selection.is_record(event.record))
+      outline_mark(context, event.box, context.ui.theme.colours.accent);
   if (const auto box = box_of(context.pointed))
     context.ui.log.add("stage.pointed." + timeline.world().host(context.pointed).name, px(box->min), px(box->max));
 }
@@ -162,7 +165,12 @@ void DiagramBoard::take_pointer(const StageContext& context, const Box& room, Di
   if (is_tap && node) input.tapped = node->node;
   if (const auto* query = is_tap && ImGui::IsMouseReleased(0) ? item_under(meaning_.queries, pointer, 0) : nullptr)
     input.query = query->words;
-  if (is_tap && !node && by_finger) tapped_ = pointer;
+  if (is_tap && !node && context.has_verb_bar) {
+    const Meaning::Event* event = item_under(meaning_.events, pointer, slack);
+    event ? context.selection.record(event->record) : context.selection.clear();
+  }
+  if (is_tap && by_finger && (node ? context.in_figure : context.selection.none() || !context.has_verb_bar))
+    tapped_ = pointer;
   if (hovered && node) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
   if (!hovered && !tapped_) return;
   const Meaning::Mark* mark = item_under(meaning_.marks, tapped_.value_or(pointer), slack);

@@ -128,7 +128,7 @@ void Stage::Scene::act_on(const StageContext& context, const Gestures::Action& a
       if (action.on.kind == Pick::Kind::node) context.selection.node(action.on.node);
       if (action.on.kind == Pick::Kind::packet) context.selection.record(action.on.packet);
       if (action.on.kind == Pick::Kind::link) context.selection.link(action.on.node, action.on.peer);
-      if (action.on.kind == Pick::Kind::link) menus.open(action.on);
+      if (action.on.kind == Pick::Kind::link && !context.has_verb_bar) menus.open(action.on);
       if (action.on.kind == Pick::Kind::nothing) context.selection.clear();
       break;
     case Kind::menu:

@@ -200,6 +200,7 @@ void Stage::Scene::tool_buttons(const StageContext& context) {
 
 const Station* Stage::Scene::chosen_station(const StageContext& context) const {
   const auto* chosen = std::get_if<NodeId>(&context.selection.what);
+  if (context.has_verb_bar) return nullptr;
   if (!chosen || index_of(*chosen) >= frame.stations.size() || gestures.dragging()) return nullptr;
   const Station& station = frame.stations[index_of(*chosen)];
   return station.seen() && pane.contains(station.centre) ? &station : nullptr;

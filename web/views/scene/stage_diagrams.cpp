@@ -20,18 +20,10 @@ std::optional<DiagramKind> diagram_of_contents(const World& world) {
   return std::nullopt;
 }
 
-std::optional<DiagramKind> diagram_under_nodes(const StageContext& context, Point size) {
-  constexpr std::size_t kMostNodesUnasked = 12;
-  constexpr Point kLeastPaneUnasked{460, 330};
-  const World& world = context.timeline.world();
-  if (context.strip && !context.strip_is_optional) return context.strip;
-  if (has_own_layout(context.picture.get())) return std::nullopt;
-  if (context.strip || context.in_lesson || context.embed)
-    if (const auto contents = diagram_of_contents(world)) return contents;
-  const bool fits =
-      size.x >= kLeastPaneUnasked.x && size.y >= kLeastPaneUnasked.y && world.nodes() <= kMostNodesUnasked;
-  const bool is_general = context.strip == DiagramKind::timeline || context.strip == DiagramKind::chart;
-  return fits && !is_general ? context.strip : std::nullopt;
+std::optional<DiagramKind> diagram_under_nodes(const StageContext& context) {
+  if (context.strip) return context.strip;
+  if (has_own_layout(context.picture.get()) || !(context.in_lesson || context.embed)) return std::nullopt;
+  return diagram_of_contents(context.timeline.world());
 }
 
 }  // namespace
@@ -43,7 +35,7 @@ void Stage::Scene::take_from(const DiagramBoard& from, const DiagramInput& input
   context.selection.node(diagram_input.tapped);
   if (context.asked && !diagram_input.query.empty() && console_of(context.timeline.world().hosts()))
     *context.asked = diagram_input.query;
-  else
+  else if (!context.has_verb_bar || !ImGui::IsMouseReleased(0))
     menus.open({Pick::Kind::node, diagram_input.tapped, kNobody, kNoRecord});
 }
 
@@ -60,7 +52,7 @@ void Stage::Scene::draw_diagrams(const StageContext& context, std::vector<Comman
 /// Takes its room from the bottom of the pane.
 void Stage::Scene::draw_strip(const StageContext& context) {
   const Point size = pane.size();
-  const std::optional<DiagramKind> kind = diagram_under_nodes(context, size);
+  const std::optional<DiagramKind> kind = diagram_under_nodes(context);
   if (!kind) return strip.hide();
   StageContext own = context;
   own.picture = picture_of(*kind, false);
@@ -70,11 +62,7 @@ void Stage::Scene::draw_strip(const StageContext& context) {
   constexpr float kRoomForNodes = 250;
   constexpr float kLeastStrip = 140;
   const float height = std::min({320.0f, size.y / 2, std::max(kLeastStrip, size.y - kRoomForNodes)});
-  const Box room{
-      {pane.min.x, std::round(pane.max.y - (context.strip_is_optional && !diagram_of_contents(context.timeline.world())
-                                                ? std::min(height, std::max(kLeastStrip, size.y * 0.38f))
-                                                : height))},
-      pane.max};
+  const Box room{{pane.min.x, std::round(pane.max.y - height)}, pane.max};
   pane.max.y = room.min.y;
   ImGui::GetWindowDrawList()->AddRectFilled(px(room.min), {room.max.x, room.min.y + context.ui.theme.hairline()},
                                             context.ui.theme.colours.hairline);
@@ -100,7 +88,7 @@ void Stage::Scene::draw_side(const StageContext& context) {
   const bool is_beside = size.x >= kLeastWidthForBoth && size.x > (is_tight ? 1.4f : 1.9f) * size.y;
   const float below = std::min({height, std::round(size.y / 2), size.y - kLeastForNodes + 30});
   // A step that asks for the logs is about them, so its cards give way.
-  const bool is_crowded = context.strip && !context.strip_is_optional && size.y - below < 2 * kLeastForNodes;
+  const bool is_crowded = context.strip && size.y - below < 2 * kLeastForNodes;
   if (height == 0 || (!is_beside && (is_crowded || (context.in_figure ? is_tight : below < std::min(height, 70.0f)))))
     return side.leave_out();
   Box room = pane;

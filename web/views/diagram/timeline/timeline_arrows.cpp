@@ -99,6 +99,7 @@ void Sheet::paint_arrows() {
             time_text(arrow.sent), look.text.empty() ? humanize(arrow.type->name) : look.text);
     if (lost) sentence += trf(" It is lost ({}).", humanize(name_of(arrow.lost)));
     if (!lost && !travels) sentence += trf(" It took {}.", short_duration(arrow.ended - arrow.sent));
+    canvas_.event(box_around(middle, {14, 14}), arrow.id);
     canvas_.explain(box_around(middle, {14, 14}), std::move(sentence));
   }
 }

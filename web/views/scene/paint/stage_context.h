@@ -41,7 +41,6 @@ struct StageContext {
   std::string* asked = nullptr;           ///< takes the console's line about what was clicked; may be null
   bool hides_violations = false;          ///< a lesson has still to ask about them
   std::optional<DiagramKind> strip = {};  ///< the diagram that stands under the nodes
-  bool strip_is_optional = false;         ///< nobody asked for it, so it gives way where the stage is small
   bool paused = false;
   bool in_lesson = false;
   std::shared_ptr<const LessonPicture> picture = {};  ///< of the lesson's step; may be null
@@ -52,6 +51,7 @@ struct StageContext {
   Time from{};                  ///< this and the next: the stretch that a diagram's time axis covers
   std::optional<Time> to = {};  ///< the end of the run when left out
   double speed = 1;             ///< virtual seconds in a real one
+  bool has_verb_bar = false;    ///< the screen offers the verbs of what is tapped, so a tap only selects
 
   /// In a figure a tap crashes a node, although there are no menus.
   bool takes_taps() const { return !read_only || in_figure; }
