@@ -69,7 +69,7 @@ int export_run(const ExportRequest& request) {
     return bad_input(request.what, {"--format " + request.format, why});
   if (const std::string missing = missing_from_export(format, timeline, stretch); !missing.empty())
     complain(fmt::format("--format {}: {}\n", request.format, missing));
-  format.write_to(timeline, source.scenario.seed, stretch, print);
+  format.write_to(timeline, {source.scenario.seed, &source.scenario.spec}, stretch, print);
   return kClaimsHold;
 }
 

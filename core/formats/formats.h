@@ -38,8 +38,11 @@ inline constexpr std::int64_t kOtlpEpochSeconds = 1'704'067'200;  ///< 2024-01-0
 std::string shiviz_log(const Timeline& timeline, Stretch stretch = {});
 void write_shiviz_log(const Timeline& timeline, Stretch stretch, const TextOutput& out);
 
-/// A Mermaid sequence diagram of the first `most` things worth an arrow or a note.
-std::string mermaid_sequence(const Timeline& timeline, Stretch stretch = {}, std::size_t most = 200);
+inline constexpr std::size_t kMostInMermaid = 200;
+/// A Mermaid sequence diagram of the first `most` things worth an arrow or a note. Records do not hold what a message carries,
+/// so arrows show that only with `spec`, from which the run is played again.
+std::string mermaid_sequence(const Timeline& timeline, Stretch stretch = {}, std::size_t most = kMostInMermaid,
+                             const WorldSpec* spec = nullptr);
 
 /// All sampled fields as CSV (RFC 4180): a row for each sample, times in seconds, durations in seconds too.
 std::string fields_csv(const Timeline& timeline, Stretch stretch = {});
@@ -56,16 +59,22 @@ std::string fields_csv(const Timeline& timeline, Stretch stretch = {});
 std::string history_json(const Timeline& timeline, Stretch stretch = {});
 inline constexpr int kHistoryVersion = 1;
 
+/// What a run was made from.
+struct RunOrigin {
+  std::uint64_t seed = 0;
+  const WorldSpec* spec = nullptr;  ///< may be null
+};
+
 /// The formats by name, for the command line and the page.
 struct FormatEntry {
   std::string_view name;       ///< "perfetto"
   std::string_view title;      ///< "Perfetto / Chrome trace"
   std::string_view extension;  ///< of a file: "json"
-  void (*write_to)(const Timeline& timeline, std::uint64_t seed, Stretch stretch, const TextOutput& out);
+  void (*write_to)(const Timeline& timeline, RunOrigin origin, Stretch stretch, const TextOutput& out);
 
-  std::string write(const Timeline& timeline, std::uint64_t seed, Stretch stretch) const;
+  std::string write(const Timeline& timeline, RunOrigin origin, Stretch stretch) const;
   /// Nothing, as soon as it is clear that it has more than so many bytes.
-  std::optional<std::string> write_at_most(std::size_t bytes, const Timeline& timeline, std::uint64_t seed,
+  std::optional<std::string> write_at_most(std::size_t bytes, const Timeline& timeline, RunOrigin origin,
                                            Stretch stretch) const;
 };
 std::span<const FormatEntry> export_formats();

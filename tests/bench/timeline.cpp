@@ -21,7 +21,7 @@ double cost_of_export(const FormatEntry& format, Time until) {
   Timeline timeline(std::get<Scenario>(loaded).spec);
   timeline.seek(until);
   return 1 / best_rate(timeline.world().records(), 3, [&](std::uint64_t) {
-           format.write_to(timeline, 1, {Time{}, until}, [](std::string_view) {});
+           format.write_to(timeline, {1}, {Time{}, until}, [](std::string_view) {});
          });
 }
 

@@ -52,9 +52,9 @@ TEST_CASE("every format has a name, and what it writes is the same every time") 
   for (const FormatEntry& f : export_formats()) {
     CHECK(names.insert(f.name).second);
     CHECK(find_export_format(f.name) == &f);
-    const std::string text = f.write(*once.timeline, 7, {});
+    const std::string text = f.write(*once.timeline, {7}, {});
     CHECK((f.name == "elle" ? text.empty() : text.size() > 500));  // this run has no transactions
-    CHECK(text == f.write(*again.timeline, 7, {}));
+    CHECK(text == f.write(*again.timeline, {7}, {}));
   }
   CHECK(find_export_format("word") == nullptr);
 }
@@ -65,13 +65,13 @@ TEST_CASE("a trace is written in pieces that stay small, and one that is too lon
     INFO(name);
     const FormatEntry& format = *find_export_format(name);
     std::size_t bytes = 0;
-    format.write_to(*played.timeline, 7, {}, [&](std::string_view piece) {
+    format.write_to(*played.timeline, {7}, {}, [&](std::string_view piece) {
       CHECK(piece.size() < 2 * kPieceBytes);
       bytes += piece.size();
     });
     CHECK(bytes > 3 * kPieceBytes);
-    CHECK(format.write_at_most(bytes, *played.timeline, 7, {}).value().size() == bytes);
-    CHECK_FALSE(format.write_at_most(bytes - 1, *played.timeline, 7, {}));
+    CHECK(format.write_at_most(bytes, *played.timeline, {7}, {}).value().size() == bytes);
+    CHECK_FALSE(format.write_at_most(bytes - 1, *played.timeline, {7}, {}));
   }
 }
 
@@ -207,6 +207,14 @@ TEST_CASE("a Mermaid diagram has an arrow for each delivery, and stops where it 
   CHECK(whole.starts_with("sequenceDiagram\n"));
   const std::string part = mermaid_sequence(*played.timeline, {}, 5);
   CHECK(count_of(part, "\n") == 1 + played.timeline->world().nodes() + 5 + 1);
+}
+
+TEST_CASE("a Mermaid diagram's arrows say what their messages carry, also those that were sent before its stretch") {
+  const Played played("raft/leader_crash", ms(1100));
+  const std::string text =
+      find_export_format("mermaid")->write(*played.timeline, {7, &played.scenario.spec}, {ms(1000), ms(1100)});
+  CHECK(count_of(text, ": raft.append_entries") > 0);
+  CHECK(count_of(text, ": raft.append_entries") == count_of(text, ": raft.append_entries (term 1"));
 }
 
 TEST_CASE("the CSV of fields has a row for each sample and as many cells in each") {

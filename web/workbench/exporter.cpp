@@ -67,9 +67,10 @@ TextExport text_export(std::string_view name, const OpenRun& run, Stretch stretc
   if (name == kOpenMetrics) return metrics_export(run.world(), stretch);
   if (const FormatEntry* format = find_export_format(name)) {
     if (std::string why = why_not_to_export(*format, run.timeline(), stretch); !why.empty()) return {std::move(why)};
-    return {{},
-            missing_from_export(*format, run.timeline(), stretch),
-            format->write_at_most(kMostTextBytes, run.timeline(), run.scenario().seed, stretch)};
+    return {
+        {},
+        missing_from_export(*format, run.timeline(), stretch),
+        format->write_at_most(kMostTextBytes, run.timeline(), {run.scenario().seed, &run.scenario().spec}, stretch)};
   }
   const traces::JaegerExport jaeger = traces::jaeger_export(run.scenario(), run.timeline(), stretch);
   TextExport result{jaeger.refusal, jaeger.missing, std::string()};

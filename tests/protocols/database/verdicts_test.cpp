@@ -76,14 +76,14 @@ TEST_CASE("exported transactions are read back with the same verdicts", "[databa
       while (!trial.advance(100'000)) {}
       for (const char* format : {"history", "elle"}) {
         INFO(workload << " " << isolation << " " << format);
-        const auto read = read_history(find_export_format(format)->write(timeline, 0, {}));
+        const auto read = read_history(find_export_format(format)->write(timeline, {}, {}));
         if (const auto* error = std::get_if<InputError>(&read)) FAIL(error->line());
         const auto& history = std::get<checkers::TransactionHistory>(std::get<ReadHistory>(read).history);
         CHECK(history.transactions.size() == trial.store().transactions().size());
         for (const checkers::IsolationClaim& claim : checkers::kIsolationClaims)
           CHECK(answer_read_back(history, claim) ==
                 judge_transactions(trial.store().transactions(), claim, scenario.spec.hosts).answer);
-        const std::string rest = find_export_format(format)->write(timeline, 0, {ms(100), kForever});
+        const std::string rest = find_export_format(format)->write(timeline, {}, {ms(100), kForever});
         CHECK(std::holds_alternative<InputError>(read_history(rest)));
       }
     }

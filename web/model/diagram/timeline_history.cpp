@@ -10,6 +10,7 @@ namespace netsplit::diagram::timeline {
 namespace {
 
 constexpr std::size_t kMostArrows = 131'072;
+constexpr std::size_t kMostKeptMessages = 16'384;
 constexpr std::size_t kMostBars = 16'384;
 constexpr std::size_t kMostStamps = 2048;
 constexpr std::size_t kMostLooks = 512;
@@ -130,6 +131,8 @@ void History::send(const Step& step, RecordId id, const Record& record) {
   if (forget_older_half(arrows_, kMostArrows) > 0) kept_from_ = arrows_.front().sent;
   arrows_.push_back(
       {id, record.node, record.peer, record.time, due, kForever, record.label, static_cast<std::uint16_t>(place)});
+  if (packet && picture_.messages.empty() && marks_.empty() && messages_kept_++ < kMostKeptMessages)
+    arrows_.back().message = *packet->message;
 }
 
 /// Joins the answer that no order explains to the last one that it contradicts.

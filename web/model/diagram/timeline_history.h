@@ -39,6 +39,7 @@ struct Arrow {
   const Label* type = nullptr;
   std::uint16_t look = 0;  ///< For History::look.
   DropReason lost = DropReason::none;
+  Value message = {};  ///< Only of the first ones of a run, and only if the picture has no words for messages.
 };
 
 struct Bar {
@@ -168,6 +169,7 @@ class History {
   std::vector<Link> links_;
   std::vector<std::string> values_;
   Time kept_from_{};
+  std::size_t messages_kept_ = 0;
   Track<Time> news_;
   bool has_news_ = true;                                                ///< In this step.
   std::map<std::uint64_t, std::size_t> operations_;                     ///< Their bars.

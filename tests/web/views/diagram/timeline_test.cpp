@@ -55,6 +55,17 @@ TEST_CASE("a message on a timeline travels and stays, and a lost one says so", "
   CHECK(easel.marks("pizza 2").size() == 2);
 }
 
+TEST_CASE("a message on a timeline shows the value and the stamp that it carries") {
+  Easel easel;
+  easel.open(scenario_of(R"({"version": 2, "until": "1s", "nodes": [
+    {"name": "db", "role": "dynamo.server", "config": {"copies": 1, "read_quorum": 1, "write_quorum": 1}},
+    {"name": "c1", "role": "dynamo.shopper", "config": {"steps": [{"wait": "300ms", "item": "milk"}]}}]})"),
+             DiagramKind::timeline);
+  easel.draw_end();
+  CHECK_THAT(easel.marks("from c1 to db").back().words, ContainsSubstring("It carries: put cart milk"));
+  CHECK_THAT(easel.marks("from db to c1").back().words, ContainsSubstring("db:1"));
+}
+
 TEST_CASE("the tries of one call share a lane of a timeline") {
   Easel easel;
   easel.open_figure("course/jitter");

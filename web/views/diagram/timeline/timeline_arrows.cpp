@@ -3,6 +3,7 @@
 #include <array>
 #include <cmath>
 
+#include "core/timeline/message_brief.h"
 #include "web/base/format.h"
 #include "web/base/words.h"
 #include "web/views/diagram/node_marks.h"
@@ -14,6 +15,8 @@ namespace {
 constexpr std::size_t kMostDrawnArrows = 400;
 /// Beyond so many, arrows are thin, and have neither heads nor words.
 constexpr std::size_t kMostClearArrows = 80;
+constexpr std::size_t kLongestOnArrow = 44;
+constexpr std::size_t kLongestExplained = 120;
 constexpr std::size_t kMostDrawnLinks = 6;
 /// A message that never left ends after this share of its way to the next line.
 constexpr float kShareOfLostWay = 0.55f;
@@ -97,6 +100,9 @@ void Sheet::paint_arrows() {
     std::string sentence =
         trf("A message from {} to {}, sent at {}: {}.", moment_.name(arrow.from), moment_.name(arrow.to),
             time_text(arrow.sent), look.text.empty() ? humanize(arrow.type->name) : look.text);
+    if (const std::string content = crowded ? "" : message_in_brief(arrow.message, moment_.world(), kLongestExplained);
+        !content.empty())
+      sentence += trf(" It carries: {}.", content);
     if (lost) sentence += trf(" It is lost ({}).", humanize(name_of(arrow.lost)));
     if (!lost && !travels) sentence += trf(" It took {}.", short_duration(arrow.ended - arrow.sent));
     canvas_.event(box_around(middle, {14, 14}), arrow.id);
@@ -104,7 +110,7 @@ void Sheet::paint_arrows() {
   }
 }
 
-/// The same words are not repeated close by. Without a picture's words, a message shows its type.
+/// The same words are not repeated close by. Without a picture's words, a message shows its type and what it carries, or as much as fits.
 void Sheet::word_arrows() {
   constexpr float kLeastBetweenEqualWords = 170;
   if (arrows_.size() > kMostClearArrows || pitch_ < 24) return;
@@ -112,13 +118,12 @@ void Sheet::word_arrows() {
     return std::any_of(rows_.begin(), rows_.end(), [&](const Row& row) { return std::abs(row.y - at.y) < 7; });
   };
 
-  for (const PlacedArrow& placed : arrows_) {
+  const auto word = [&](const PlacedArrow& placed, const std::string& words) {
     const Look& look = history_.look(*placed.arrow);
-    const std::string words = subject_.picture.messages.empty() ? humanize(placed.arrow->type->name) : look.text;
     const Point middle = lerp(placed.from, placed.to, 0.5f);
     if (middle.x < plot_.min.x || std::abs(placed.to.y - placed.from.y) < 8 ||
         was_written_near(words, middle, {kLeastBetweenEqualWords, 1.4f * pitch_}))
-      continue;
+      return true;
     const Type type{ink_of(look, canvas_.colours().muted), 12};
     const Point way = placed.to - placed.from;
     const Point aside{canvas_.width_of(words, type) / 2 + 5 + std::min(24.0f, 6 * std::abs(way.x / way.y)), 0};
@@ -138,7 +143,15 @@ void Sheet::word_arrows() {
           places.push_back(at);
       }
     if (!subject_.picture.messages.empty() && !canvas_.is_narrow() && !is_on_line(middle)) places.push_back(middle);
-    write(places, words, type);
+    return write(places, words, type).has_value();
+  };
+
+  for (const PlacedArrow& placed : arrows_) {
+    const Arrow& arrow = *placed.arrow;
+    const std::string name = subject_.picture.messages.empty() ? humanize(arrow.type->name) : history_.look(arrow).text;
+    const std::string content =
+        subject_.shows("values") ? message_in_brief(arrow.message, moment_.world(), kLongestOnArrow) : "";
+    if (content.empty() || !(word(placed, name + ": " + content) || word(placed, content))) word(placed, name);
   }
 }
 
