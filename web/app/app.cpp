@@ -146,6 +146,7 @@ void App::draw() {
   session_.screen.make_room_for_activity(session_.activities.is_figure(), session_.activities.is_game());
   const Panes panes = session_.screen.panes();
   PaneChoice choice = session_.screen.choice();
+  if (choice.is_workbench() && !panes.phone) choice.lesson = !panes.lesson.empty();
   if (panes.lower.empty() && choice.controls == EmbedControls::full) choice.controls = EmbedControls::min;
   PanelContext context{.ui = {session_.theme, session_.widgets, panes.phone},
                        .faults = session_.faults,

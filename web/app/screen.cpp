@@ -75,6 +75,7 @@ Panes Screen::panes() const {
     choice.lesson = is_drawing() || (choice.lesson && choice.reading);
   }
   if (choice.presenting && !choice.reading) choice.lesson = choice.inspector = choice.lower = false;
+  if (narrow_ && choice.inspector && choice.is_workbench()) choice.lesson = false;
   choice.tall_view = shows_map();
   choice.lesson_height_with_logs = shows_logs_ || shows_cards_ ? lesson_.height_before_answer() : 0;
   return arrange_panes(size, choice);
@@ -99,6 +100,7 @@ void Screen::toggle(request::Pane pane) {
     choice_.large = choice_.lower = false;
     return;
   }
+  if (narrow_ && choice_.is_workbench() && pane == Pane::lesson && choice_.inspector) return open_view(kLessonView);
   bool& shown = pane == Pane::lesson      ? choice_.lesson
                 : pane == Pane::inspector ? choice_.inspector
                 : pane == Pane::large     ? choice_.large
@@ -148,6 +150,7 @@ void Screen::open_view(std::string_view id) {
   }
   if (!options_.embed && !phone() && (id == kLessonView || id == kInspectorView)) {
     (id == kLessonView ? choice_.lesson : choice_.inspector) = true;
+    if (narrow_ && id == kLessonView) choice_.inspector = false;
     return;
   }
   choose(id);
@@ -250,7 +253,8 @@ void Screen::draw(const PanelContext& context, Panes panes, const Frame& frame, 
     const bool shows_view = (options_.embed ? choice_.large : choice_.lower) && chosen_view();
     design_words_ = tools_->draw_strip(context, strip, shows_view ? views_[static_cast<std::size_t>(tab_)].id : "");
   });
-  part(tr("The stage"), panes.stage, [&] { choose_picture(context); });
+  // If this fails, the stage keeps its last picture, or reports the same fault itself.
+  context.faults.attempt({}, [&] { choose_picture(context); });
   if (in_activity)
     part(tr("The stage"), panes.stage, [&] { draw_activity(context, panes.stage, frame); });
   else if (large)

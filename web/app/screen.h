@@ -48,10 +48,7 @@ class Screen final : public LessonScreen {
   }
   void make_room_for_futures(std::size_t lanes) { choice_.futures = lanes; }
   /// A narrow window has room for only one side pane.
-  void fit(float width) {
-    narrow_ = width < kNarrowWidth;
-    if (narrow_ && choice_.inspector && !choice_.reading) choice_.lesson = false;
-  }
+  void fit(float width) { narrow_ = width < kNarrowWidth; }
   /// Stores which panes are open, for the next visit.
   void keep_panes();
   /// The preferred height of an embed at this width: that of the lesson's text, or of a picture's usual shape.

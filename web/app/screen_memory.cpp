@@ -89,7 +89,6 @@ void Screen::set_words(std::string_view words, Playback& playback) {
     // A phone shows a view only if that was the sender's picture.
     open_panes(choice_, !phone() ? bits : bits & kShowsLarge ? kShowsLower : 0);
     choice_.large = !phone() && (bits & kShowsLarge);
-    fit(ImGui::GetIO().DisplaySize.x);
   }
   if (bits & (kShowsParts | kShowsNodes)) offers_parts_ = true;
   if (bits & (kShowsParts | kShowsNodes | kShowsDiagram)) choice_.parts = bits & kShowsParts;

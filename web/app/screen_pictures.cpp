@@ -98,6 +98,9 @@ void Screen::choose_picture(const PanelContext& context) {
                              : has_diagram                   ? StagePicture::diagram
                              : kind == DiagramKind::timeline ? StagePicture::timeline
                                                              : StagePicture::network;
+  // Only the network follows a message. It stays afterwards, so that the picture does not change under the pointer.
+  if (stage_.followed() != kNoRecord && shown_picture_ != StagePicture::network && !is_led)
+    choice_.picture = StagePicture::network;
   StagePicture picture = choice_.picture.value_or(usual);
   if (picture == StagePicture::diagram && !has_diagram) picture = usual;
   if (choice_.parts && !shows_logs_) picture = StagePicture::parts;

@@ -7,7 +7,7 @@
 #include "core/link/link.h"
 #include "imgui_internal.h"
 #include "tests/thorough.h"
-#include "tests/web/app/desk.h"
+#include "tests/web/app/hands.h"
 
 namespace netsplit::app_test {
 
@@ -353,7 +353,7 @@ TEST_CASE("what is done in the past begins another future, and one can go back a
   const std::string crashed_end = desk.state("furthest_ns");
   CHECK(crashed != whole);
 
-  desk.click("tabs.Faults");
+  show_tab(desk, "Faults");
   desk.rest();
   desk.click("faults.branch.0");
   desk.arrive();
@@ -382,7 +382,7 @@ TEST_CASE("going over to another future keeps the moment that was looked at") {
   desk.crash("s1");
   desk.scrub_to(0.5f);
   const std::string looked_at = desk.state("time_ns");
-  desk.click("tabs.Faults");
+  show_tab(desk, "Faults");
   desk.rest();
   desk.click("faults.branch.0");
   desk.arrive();

@@ -282,6 +282,13 @@ TEST_CASE("a lesson hides the other panes, a click on a node opens the inspector
   CHECK_FALSE(reader.has_widget("pane.inspector"));
   CHECK(reader.has_widget("tabs.Events"));
   reader.click("lesson.leave");
+  CHECK_FALSE(reader.has_widget("pane.lesson"));
+  CHECK_FALSE(reader.has_widget("pane.lower"));
+  reader.open_pane("inspector");
+  reader.open_pane("lower");
+  reader.click("lesson.begin");
+  CHECK_FALSE(reader.has_widget("pane.inspector"));
+  reader.click("lesson.leave");
   CHECK(reader.has_widget("pane.inspector"));
   CHECK(reader.widget("pane.lower").width() == 1280);
 }
@@ -289,7 +296,8 @@ TEST_CASE("a lesson hides the other panes, a click on a node opens the inspector
 TEST_CASE("the lesson's pane gives way to the stage while the editor makes the window narrow") {
   Desk desk;
   desk.app->open_first();
-  desk.rest();
+  desk.open_pane("lesson");
+  desk.open_pane("inspector");
   ImGui::GetIO().DisplaySize.x = 794;
   desk.rest();
   CHECK(desk.widget("pane.stage").width() >= 480);

@@ -130,9 +130,9 @@ TEST_CASE("the figure is a lesson's last step and the first offer under Share, a
   CHECK(numbers(desk).empty());
   CHECK(desk.read("text", "") == std::get<Scenario>(load_builtin("course/saga")).text);
   desk.click("top.workbench");
-  CHECK(desk.has_widget("pane.lower"));
+  CHECK(desk.has_widget("pane.headline"));
   CHECK(desk.has_widget("diagram"));
-  desk.click("stage.picture");
+  desk.click("picture.network");
   CHECK_FALSE(desk.has_widget("diagram"));
 }
 

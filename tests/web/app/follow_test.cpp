@@ -17,6 +17,7 @@ struct Reader {
 
   Reader() {
     REQUIRE(desk.app->files().open_anything(kSlowLines, "slow.json"));
+    desk.show_picture("network");
     desk.pause();
     desk.scrub_to(0.6f);
     desk.press(ImGuiKey_End);

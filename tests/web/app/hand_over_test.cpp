@@ -167,7 +167,7 @@ TEST_CASE("Leaving a lesson opens the workbench at the same moment, with the les
   settle(workbench);
   CHECK(workbench.state("reading") == "false");
   CHECK(workbench.state("time_ns") == moment);
-  CHECK(workbench.has_widget("stage.picture"));
+  CHECK(workbench.state("picture") == "diagram");
 }
 
 }  // namespace netsplit::hand_over_test

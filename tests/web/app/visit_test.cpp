@@ -81,7 +81,7 @@ TEST_CASE("somebody who has never been here is led to crash the leader, watch, g
     REQUIRE(is_told(desk, phone ? "Watch them elect a new leader" : "Watch the others"));
     desk.type("+");
     desk.type("+");
-    REQUIRE(is_told(desk, "Drag the timeline back"));
+    REQUIRE(is_told(desk, "Drag the time bar back"));
     CHECK(desk.leader() != old);
     desk.scrub_to(0.3f);
     REQUIRE(is_told(desk, phone ? "Press Share to send" : "Press Share, at the top"));
@@ -119,7 +119,7 @@ TEST_CASE("the leader is crashed by the mouse, and another one is elected") {
   desk.click(desk.node(old));
   CHECK(desk.state("selection") == "1");
   CHECK(desk.state("commands") == "0");
-  desk.click("node.crash");
+  desk.click("verb.crash");
   CHECK(desk.state("commands") == "1");
   CHECK(desk.standing(old) == "down");
   CHECK(desk.next_leader(old) != old);
@@ -245,6 +245,8 @@ TEST_CASE("a phone stacks the stage, the transport and one tab, and its tabs wor
     Desk desk({}, nullptr, size);
     REQUIRE(desk.app->open_named("raft/steady_state"));
     desk.next_leader();
+    desk.open_pane("lower");
+    desk.show_picture("network");
     const Rect stage = desk.widget("pane.stage");
     const Rect transport = desk.widget("pane.transport");
     CHECK(stage.max.x <= size.x);

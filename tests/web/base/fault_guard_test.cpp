@@ -22,6 +22,7 @@ std::set<std::string> ids(const Desk& desk, const std::string& prefix = "") {
 struct Watched : Desk {
   explicit Watched(ImVec2 size = {1280, 800}) : Desk({}, nullptr, size) {
     REQUIRE(app->open_named("raft/leader_crash"));
+    for (const char* pane : {"lesson", "inspector", "lower"}) open_pane(pane);
     run_to(0.3f);
     pause();
   }
@@ -35,8 +36,8 @@ struct Watched : Desk {
 }  // namespace
 
 TEST_CASE("each part that fails says so in its place, all others go on, and it comes back by itself") {
-  for (const char* part :
-       {"The stage", "The top bar", "The lesson", "The inspector", "The timeline", "The lower panel"}) {
+  for (const char* part : {"The stage", "The top bar", "The lesson", "The inspector", "The timeline", "The lower panel",
+                           "The sentence", "The foot bar"}) {
     INFO(part);
     Watched desk;
     const auto before = ids(desk, "pane.");

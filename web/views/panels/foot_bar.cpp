@@ -7,6 +7,27 @@
 #include "web/views/panels/top_bar.h"
 
 namespace netsplit {
+namespace {
+
+/// Shrinking, or else the scenario's lesson, unless the open pane has its own button for that.
+void draw_next_step(const PanelContext& context, Rect room) {
+  const LessonGuide& lesson = context.lesson;
+  if (draw_shrink_button(context, room, true) || (context.panes.lesson && !context.phone)) return;
+  if (!lesson.is_offered() && lesson.better_lesson().empty()) return;
+  const int step = lesson.progress().step;
+  const ButtonLook look{.icon = context.phone ? nullptr : ICON_GRADUATION_CAP,
+                        .label = context.phone          ? tr("Lesson")
+                                 : !lesson.is_offered() ? tr("Open the lesson")
+                                 : step > 0             ? tr("Continue the lesson")
+                                                        : tr("Begin the lesson"),
+                        .kind = ButtonKind::quiet};
+  ImGui::SetCursorScreenPos({std::max(room.min.x, room.max.x - button_width(context.ui, look)), room.min.y});
+  if (!button(context.ui, lesson.is_offered() ? "lesson.begin" : "lesson.better", look)) return;
+  lesson.is_offered() ? context.ask(request::Learn{request::Learn::What::go, std::max(0, step), {}})
+                      : context.ask(request::Open{lesson.better_lesson()});
+}
+
+}  // namespace
 
 void draw_foot_bar(const PanelContext& context, Rect rect, bool has_console) {
   using request::Pane;
@@ -33,20 +54,7 @@ void draw_foot_bar(const PanelContext& context, Rect rect, bool has_console) {
          Pane::lower);
     pane("foot.inspector", ICON_PANEL_RIGHT, tr("Inspector"), tr("The state and the settings of what is selected"),
          panes.inspector, Pane::inspector);
-
-    const Rect rest{at, {rect.max.x - (phone ? 2.0f : 8.0f), rect.max.y}};
-    const int step = context.lesson.progress().step;
-    const ButtonLook begin{.icon = phone ? nullptr : ICON_GRADUATION_CAP,
-                           .label = phone      ? tr("Lesson")
-                                    : step > 0 ? tr("Continue the lesson")
-                                               : tr("Begin the lesson"),
-                           .kind = ButtonKind::quiet};
-    // The open pane has a button of its own.
-    if (!draw_shrink_button(context, rest, true) && context.lesson.is_offered() && (phone || !panes.lesson)) {
-      ImGui::SetCursorScreenPos({std::max(at.x, rest.max.x - button_width(context.ui, begin)), at.y});
-      if (button(context.ui, "lesson.begin", begin))
-        context.ask(request::Learn{request::Learn::What::go, std::max(0, step), {}});
-    }
+    draw_next_step(context, {at, {rect.max.x - (phone ? 2.0f : 8.0f), rect.max.y}});
   }
   end_pane();
 }

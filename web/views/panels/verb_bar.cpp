@@ -160,6 +160,11 @@ void VerbBar::draw(const PanelContext& context, const StageContext& stage, const
   draw_heal_button(context, picture);
   follow_taps(context, picture);
   if (tapped_) draw_verbs(context, picture);
+  // The network and the parts read this key themselves.
+  const bool is_walking = ImGui::GetIO().ConfigFlags & ImGuiConfigFlags_NavEnableKeyboard;
+  if (stage.picture && stage.picture->diagrams && ImGui::IsKeyPressed(ImGuiKey_Enter, false) && !is_walking &&
+      !ImGui::GetIO().WantTextInput && !ImGui::IsPopupOpen("", ImGuiPopupFlags_AnyPopup))
+    if (const Pick pick = pick_of(context); pick.kind != Pick::Kind::nothing) menus_.open(pick);
   // The picture has a menu of the same name.
   ImGui::PushID("verbs");
   menus_.draw(stage, LinkLoad(), commands);

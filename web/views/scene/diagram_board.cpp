@@ -194,9 +194,10 @@ void DiagramBoard::take_keys(const StageContext& context, const Box& room, Diagr
   for (const Meaning::Node& node : meaning_.nodes) {
     if (!context.takes_taps() || std::count(stops.begin(), stops.end(), node.node) > 0) continue;
     const ImGuiID id = ImGui::GetID(fmt::format("diagram.node{}", index_of(stops.emplace_back(node.node))).c_str());
+    const bool begins_here = begins_walk_;
     if (!is_focused(node.box, id)) continue;
     outline_mark(context, node.box, context.ui.theme.colours.accent);
-    if (g.NavJustMovedToId == id && !context.read_only) context.selection.node(node.node);
+    if ((begins_here || g.NavJustMovedToId == id) && !context.read_only) context.selection.node(node.node);
     if (g.NavActivateId == id) input.tapped = node.node;
   }
   const std::size_t count = meaning_.marks.size();

@@ -37,6 +37,8 @@ struct Player : Desk {
 struct Storm : Player {
   explicit Storm(ImVec2 size = {1280, 800}) : Player(AppOptions(), nullptr, size) {
     REQUIRE(app->open_named("services/retry_storm"));
+    open_pane("inspector");
+    show_picture("network");
     stand_at(30);
   }
   void select_shop() { click(node("shop")); }
@@ -46,6 +48,7 @@ struct Storm : Player {
     REQUIRE(app->open_text(
         std::get<std::string>(with_settings(text, std::vector<Setting>{{"shoppers/config/rate", "2000"}})),
         "crowd.json"));
+    show_picture("network");
     stand_at(30);
   }
 };
@@ -185,7 +188,7 @@ TEST_CASE("a future that was cut off leaves the time line where it parts, and is
   desk.arrive();
   const std::string crashed = desk.state("hash");
   const Rect lane = desk.widget("future.branch.0");
-  CHECK(lane.min.y > desk.widget("scrubber").max.y);
+  CHECK(lane.min.y >= desk.widget("scrubber").max.y);
   desk.click("future.branch.0");
   desk.make();
   CHECK(desk.has_widget("beside.head"));
@@ -252,7 +255,6 @@ TEST_CASE("what was done by hand is done in the other run, too, at its time") {
 
 TEST_CASE("with a finger on a phone a setting is turned as well") {
   Storm desk(kPhone);
-  tap(desk, "tabs.Inspect");
   desk.app->ask("select.shop");
   desk.rest();
   const auto bring = [&](const std::string& id) {

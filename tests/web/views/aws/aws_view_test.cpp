@@ -194,7 +194,7 @@ TEST_CASE("an answer about files has no verdict of a run above it, until another
   REQUIRE(desk.app->open_named("raft/figure_8"));
   desk.rest();
   CHECK(desk.has_widget("top.verdict"));
-  CHECK_FALSE(desk.widgets("stage.").empty());
+  CHECK(desk.has_widget("pane.stage"));
 }
 
 TEST_CASE("the share sheet warns of a scenario with one's own account", "[aws view]") {

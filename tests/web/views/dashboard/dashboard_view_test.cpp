@@ -208,7 +208,8 @@ TEST_CASE("an outage that is open at the scenario's end is settled by playing on
 TEST_CASE("the export sheet saves the samples as OpenMetrics, also those after the moment shown", "[dashboard]") {
   Watcher desk(shop());
   const auto save = [&] {
-    desk.click("top.export");
+    desk.click("top.menu");
+    desk.click("menu.export");
     desk.click("export.openmetrics");
     desk.click("export.save");
     desk.text();

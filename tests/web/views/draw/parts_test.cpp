@@ -98,7 +98,7 @@ TEST_CASE("a box opens to show its nodes, and the stage and the workbench are a 
   shop.click("stage.parts");
   CHECK_FALSE(shop.has_widget("tabs.Events"));
   shop.click("top.workbench");
-  CHECK(shop.has_widget("tabs.Events"));
+  CHECK(shop.has_widget("foot.lower"));
   CHECK(shop.has_widget("part.db"));
 }
 

@@ -17,7 +17,7 @@ struct Seat : Desk {
     REQUIRE(app->open_text(text, "system.json"));
     rest();
     pause();
-    click("transport.start");
+    press(ImGuiKey_Home);
     arrive();
     show_tab(*this, "Explore");
     click("explore.take_over");

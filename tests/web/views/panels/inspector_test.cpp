@@ -10,6 +10,8 @@ TEST_CASE("the event of a broken claim or an alarm offers its explanation, and n
     Desk desk;
     REQUIRE(desk.app->open_named(name));
     desk.pause();
+    desk.open_pane("inspector");
+    desk.show_picture("network");
     desk.app->seek_to(20s);
     desk.arrive();
     desk.rest(20);
@@ -28,6 +30,8 @@ TEST_CASE("once a node was told something, its settings are headed as those at t
     "faults": [{"at": "2s", "do": "tell", "node": "names", "request": {"set_record": {"name": "shop"}}}]})",
                                           "told.json"));
   desk.pause();
+  desk.open_pane("inspector");
+  desk.show_picture("network");
   const auto has_heading = [&](const char* node, Time at, const std::string& words) {
     desk.app->seek_to(at);
     desk.arrive();
@@ -47,6 +51,8 @@ TEST_CASE("a process that was stopped has exited, and only a lost host has crash
     "faults": [{"at": "1s", "do": "stop", "node": "api1"}, {"at": "1s", "do": "crash", "node": "api2"}]})",
       "stopped.json"));
   desk.pause();
+  desk.open_pane("inspector");
+  desk.show_picture("network");
   desk.app->seek_to(3s);
   desk.arrive();
   for (const auto& [node, word] : {std::pair{"api1", "exited"}, {"api2", "crashed"}}) {

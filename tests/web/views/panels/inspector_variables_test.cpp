@@ -25,6 +25,8 @@ struct Inspecting : CodeAllowed, Desk {
         edited_text(printed(test_scenario({.workload = "echo", .nodes = 2})), with_program({{"node.js", kScript}})),
         "a.json"));
     pause();
+    open_pane("inspector");
+    show_picture("network");
     go_to(500ms);
     click(node("n0"));
     rest();

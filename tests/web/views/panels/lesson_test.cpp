@@ -154,6 +154,7 @@ TEST_CASE("a lesson waits where it was left, and can be started again; an embed 
   again.says("Yes. In this run it is 203 ms.");
   again.click("lesson.leave");
   again.says("Continue the lesson");
+  again.open_pane("lesson");
   again.reach("lesson.again");
   again.says("Step 1 of 5");
   again.click("lesson.forward");
@@ -187,7 +188,7 @@ TEST_CASE("a lesson on a phone is a tab with room for fingers, and has the page'
   for (const ImVec2 size : {ImVec2{320, 568}, ImVec2{390, 844}}) {
     INFO(size.x << " by " << size.y);
     Learner learner(kCrash, nullptr, size);
-    learner.click("tabs.Lesson");
+    learner.open_pane("lesson");
     learner.app->learn("go.0", {});
     learner.says("Step 1 of 5");
     const Rect forward = learner.widget("lesson.next");
@@ -221,7 +222,6 @@ TEST_CASE("a slider runs the scenario anew with its value, and the end of the le
   for (const ImVec2 size : {ImVec2{1280, 800}, ImVec2{390, 844}}) {
     INFO(size.x << " by " << size.y);
     Learner learner("dynamo/quorums", nullptr, size);
-    if (learner.has_widget("tabs.Lesson")) learner.click("tabs.Lesson");
     const auto slid = [&](std::string_view reads, std::string_view without) {
       learner.watch();
       learner.says(fmt::format("Of all reads, {} % see", reads));

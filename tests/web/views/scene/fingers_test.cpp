@@ -30,9 +30,9 @@ struct Fingers {
 };
 
 bool is_control(std::string_view id) {
-  for (const char* group :
-       {"stage/", "tabs.", "top.menu", "top.share", "top.title", "transport.start", "transport.back", "transport.play",
-        "transport.forward", "transport.live", "transport.slower", "transport.faster"})
+  for (const char* group : {"stage/", "tabs.", "picture.", "foot.", "transport.more", "top.menu", "top.share",
+                            "top.title", "transport.start", "transport.back", "transport.play", "transport.forward",
+                            "transport.live", "transport.slower", "transport.faster"})
     if (id.starts_with(group)) return true;
   return false;
 }
@@ -76,8 +76,7 @@ TEST_CASE("on a phone no tool covers a node of any scenario, and all can be hit 
     INFO(scenario.name);
     Desk desk({}, nullptr, kPhone);
     REQUIRE(desk.app->open_named(scenario.name));
-    desk.rest(4);
-    if (desk.has_widget("parts.nodes")) desk.click("parts.nodes");
+    desk.show_picture("network");
     check_tools_cover_no_node(desk);
     check_fingers_hit(desk, kPhone.x);
   }
@@ -104,6 +103,7 @@ TEST_CASE("a tap selects a node, its button opens the menu, and a line of it act
 TEST_CASE("a long press opens the menu, and the finger's rise does nothing more") {
   Desk desk({}, nullptr, kPhone);
   REQUIRE(desk.app->open_named("raft/leader_crash"));
+  desk.show_picture("network");
   desk.rest();
   finger_down(desk, desk.node("s3"));
   CHECK_FALSE(desk.has_widget("stage/menu/pause"));
@@ -117,6 +117,7 @@ TEST_CASE("a long press opens the menu, and the finger's rise does nothing more"
 TEST_CASE("a long press opens the menu of a node that is selected already, too, while nothing else asks for frames") {
   Desk desk({}, nullptr, kPhone);
   REQUIRE(desk.app->open_named("raft/leader_crash"));
+  desk.show_picture("network");
   desk.pause();
   tap(desk, desk.node("s3"));
   REQUIRE(selected(desk) == 1);
@@ -131,6 +132,7 @@ TEST_CASE("a long press opens the menu of a node that is selected already, too, 
 TEST_CASE("two fingers enlarge the picture and move it, and what lies under them stays there") {
   Desk desk({}, nullptr, kPhone);
   REQUIRE(desk.app->open_named("raft/leader_crash"));
+  desk.show_picture("network");
   desk.rest();
   const auto before = desk.nodes();
   const auto centre = [](const auto& all) {
@@ -161,6 +163,7 @@ TEST_CASE("two fingers enlarge the picture and move it, and what lies under them
 TEST_CASE("one finger moves the picture") {
   Desk desk({}, nullptr, kPhone);
   REQUIRE(desk.app->open_named("raft/leader_crash"));
+  desk.show_picture("network");
   desk.rest();
   const ImVec2 before = desk.node("s3");
   const Rect stage = desk.widget("pane.stage");

@@ -11,7 +11,8 @@ namespace {
 struct Walker {
   Walker() {
     REQUIRE(desk.app->open_named("raft/leader_crash"));
-    desk.rest();
+    desk.open_pane("inspector");
+    desk.show_picture("network");
     desk.press(ImGuiKey_Tab);
     REQUIRE(selected(desk) == 1);
   }

@@ -172,7 +172,7 @@ TEST_CASE("the chain is marked among the parts and on the stage, while Why is th
     CHECK(asked.has_widget("chain.call.users.api"));
     CHECK(asked.widgets("chain.call.").size() == 1);
     CHECK(has(asked.page.mirror, "Cause: out of CPU (api)."));
-    if (as_parts) asked.click("parts.nodes");
+    if (as_parts) asked.click("picture.network");
     asked.rest();
   }
   asked.app->ask("view.events");
