@@ -48,7 +48,7 @@ def library_of(name: str) -> str | None:
     """None for a file that is neither a library's nor one of its tests."""
     if name.endswith(".md"):
         return None
-    if name.startswith("scenarios/"):
+    if name.startswith(("scenarios/", "core/scenario/archive/superseded/")):
         return "scenarios"
     if re.match(r"(tests/)?web/(base|model|views|app|workbench|platform)/|shaders/", name):
         return "web"

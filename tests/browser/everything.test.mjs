@@ -2,16 +2,14 @@
 // lesson and its first moment. Whatever fails on the way is an error on the console, even where the page keeps it apart.
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import { readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { readFileSync } from "node:fs";
+import { scenarioFiles } from "../../web/toolchain/program.mjs";
 import { open, root } from "./harness.mjs";
 import { click, probe, settle, until, widget } from "./hands.mjs";
 
-const folder = join(root, "scenarios");
-const topics = readdirSync(folder, { withFileTypes: true }).filter((entry) => entry.isDirectory()).map((entry) => entry.name);
-const names = topics.flatMap((topic) =>
-  readdirSync(join(folder, topic)).filter((file) => file.endsWith(".json")).map((file) => `${topic}/${file.slice(0, -5)}`));
-const scenarioOf = (name) => JSON.parse(readFileSync(join(folder, `${name}.json`), "utf8"));
+const files = scenarioFiles(root);
+const names = [...files.keys()];
+const scenarioOf = (name) => JSON.parse(readFileSync(files.get(name), "utf8"));
 const hasLesson = (name) => "lesson" in scenarioOf(name);
 
 test("every chapter can be chosen, and every scenario but a second part or a superseded one has a card with its picture", async (t) => {

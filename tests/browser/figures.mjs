@@ -5,7 +5,7 @@
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { scenarioNames } from "../../web/toolchain/program.mjs";
+import { scenarioFiles } from "../../web/toolchain/program.mjs";
 import { allCode, close, open, pageFolder, paintForNobody, pretendGraphicsCard, root, weigh } from "./browser.mjs";
 import { click, drop, idles, pause, probe, scrubTo, settle, showTab, state, textFile, until, widget } from "./hands.mjs";
 import { opensFigure, startPlayer } from "./players.mjs";
@@ -183,8 +183,7 @@ const figures = {
   heavy: () => firstVisit("a heavy figure", "?embed=1&view=figure&scenario=tour/kubernetes", undefined, 3.5),
 
   async coverage() {
-    const folder = join(root, "scenarios");
-    const names = scenarioNames(folder).filter((name) => JSON.parse(readFileSync(join(folder, `${name}.json`), "utf8")).figure);
+    const names = [...scenarioFiles(root)].filter(([, file]) => JSON.parse(readFileSync(file, "utf8")).figure).map(([name]) => name);
     for (const [program, target] of [["player", 25], ["course", 0]]) {
       const player = await startPlayer(program);
       const left = names.filter((name) => !(player.canOpen(name) & opensFigure));

@@ -3,15 +3,16 @@ import { test } from "node:test";
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { scenarioNames } from "../../web/toolchain/program.mjs";
+import { scenarioFiles } from "../../web/toolchain/program.mjs";
 import { open, pageFolder, root, sample, weigh } from "./harness.mjs";
 import { opensFigure, startPlayer } from "./players.mjs";
 
-const names = scenarioNames(join(root, "scenarios"));
+const files = scenarioFiles(root);
+const names = [...files.keys()];
 const records = join(root, "tests/scenario/records");
 const golden = new Map(readdirSync(records).flatMap((file) =>
   readFileSync(join(records, file), "utf8").trim().split("\n").map((line) => line.split(" ").slice(0, 2))));
-const hasFigure = (name) => "figure" in JSON.parse(readFileSync(join(root, "scenarios", `${name}.json`), "utf8"));
+const hasFigure = (name) => "figure" in JSON.parse(readFileSync(files.get(name), "utf8"));
 
 const isOfPlay = basename(dirname(pageFolder)) === "play";
 for (const [program, limit] of [["player", 2_000_000], ["course", 3_400_000], ["netsplit", 5_500_000]])

@@ -12,7 +12,7 @@ import { click, drop, paste, pause, press, probe, scrubTo, settle, showTab, stat
 const unpack = (fragment) => JSON.parse(inflateRawSync(Buffer.from(fragment.replace(/^.*#?v1\./, ""), "base64url")).toString());
 const pack = (json) => "v1." + deflateRawSync(Buffer.from(JSON.stringify(json))).toString("base64url");
 const compared = (s) => !s.seeking && /Exactly the same run|not the same run/.test(s.notice);
-const good = readFileSync(join(root, "scenarios/raft/minority_partition.json"), "utf8");
+const good = readFileSync(join(root, "core/scenario/archive/superseded/raft/minority_partition.json"), "utf8");
 
 // [what, how it comes, what is said]
 const png = Buffer.concat([Buffer.from("89504e470d0a1a0a0000000d49484452", "hex"), Buffer.alloc(3000, "{v1.\x00\x80")]).toString("base64");

@@ -25,7 +25,8 @@ def netsplit(*arguments: str) -> subprocess.CompletedProcess[str]:
 
 ROLES = {name.removesuffix(".options"): schema["properties"]
          for name, schema in json.loads(netsplit("schema").stdout)["$defs"].items() if name.endswith(".options")}
-BUILT_IN = sorted((json.loads(path.read_text()) for path in sorted(pathlib.Path("scenarios").glob("*/*.json"))),
+FOLDERS = (pathlib.Path("scenarios"), pathlib.Path("core/scenario/archive/superseded"))
+BUILT_IN = sorted((json.loads(path.read_text()) for folder in FOLDERS for path in sorted(folder.glob("*/*.json"))),
                   key=lambda scenario: len(json.dumps(scenario.get("nodes"))))
 
 

@@ -85,7 +85,7 @@ status 2 "$NETSPLIT" shrink raft/steady_state --out "$work/nothing.json"
 [ ! -e "$work/nothing.json" ] || fail "a search that finds nothing leaves a file"
 
 status 0 "$NETSPLIT" list
-scenarios=(scenarios/*/*.json)
+scenarios=(scenarios/*/*.json core/scenario/archive/superseded/*/*.json)
 [ "$(wc -l <"$work/out")" = "${#scenarios[@]}" ] || fail "list doesn't name every scenario"
 status 0 "$NETSPLIT" schema
 [ "$(json out "['title']")" = "Netsplit scenario" ] || fail "the schema is not JSON"

@@ -11,6 +11,7 @@
 #include "core/contracts/recorded_calls.h"
 #include "core/formats/prepared_history.h"
 #include "core/scenario/run.h"
+#include "scenarios_embedded.h"
 #include "tests/corpora.h"
 
 namespace netsplit::history_scenario_test {
@@ -169,12 +170,9 @@ TEST_CASE("a history is told from a scenario and from a link") {
 
 TEST_CASE("a table that somebody wrote is a history, and no lesson is one") {
   CHECK(looks_like_history("process,f,key,value,start,end\n0,write,x,1,0,1\n"));
-  for (const auto& entry : std::filesystem::recursive_directory_iterator("scenarios")) {
-    if (entry.path().extension() != ".json") continue;
-    std::stringstream text;
-    text << std::ifstream(entry.path(), std::ios::binary).rdbuf();
-    INFO(entry.path());
-    CHECK_FALSE(looks_like_history(text.str()));
+  for (const EmbeddedScenario& scenario : embedded_scenarios()) {
+    INFO(scenario.name);
+    CHECK_FALSE(looks_like_history(scenario.text));
   }
 }
 

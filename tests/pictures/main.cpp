@@ -12,6 +12,7 @@
 #include "core/lesson/moves.h"
 #include "core/scenario/built_in/built_in.h"
 #include "core/text/plain_text.h"
+#include "tests/scenario_file.h"
 #include "tests/web/app/page.h"
 #include "web/app/app.h"
 #include "web/base/raster/raster.h"
@@ -193,11 +194,9 @@ class Studio {
 
 int draw(const PictureOptions& options) {
   for (const std::string& path : missing_files(options.scenario)) {
-    std::string text;
-    std::getline(
-        std::ifstream(path.starts_with("scenarios/archive/") ? "core/scenario/" + path.substr(path.find('/') + 1)
-                                                             : path),
-        text, '\0');
+    const std::string name = path.substr(path.find('/') + 1);
+    std::string text = scenario_on_disk(name.substr(0, name.rfind('.')));
+    if (name.starts_with("archive/")) std::getline(std::ifstream("core/scenario/" + name), text, '\0');
     supply_file(path, std::move(text));
   }
   const auto loaded = load_builtin(options.scenario);

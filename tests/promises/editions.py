@@ -52,8 +52,9 @@ def meaning(scenario: dict) -> dict:
 
 def file_in_edition(name: str, edition: int) -> Path:
     """As text_in_edition finds it."""
-    later = sorted(int(folder.name) for folder in ARCHIVE.iterdir() if int(folder.name) >= edition)
-    return next((file for each in later if (file := ARCHIVE / str(each) / name).exists()), ROOT / "scenarios" / name)
+    later = sorted(int(folder.name) for folder in ARCHIVE.glob("[0-9]*") if int(folder.name) >= edition)
+    folders = [*(ARCHIVE / str(each) for each in later), ARCHIVE / "superseded"]
+    return next((file for folder in folders if (file := folder / name).exists()), ROOT / "scenarios" / name)
 
 
 def is_kept(name: str, edition: int, released: dict) -> bool:

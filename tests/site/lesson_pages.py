@@ -61,7 +61,8 @@ class LessonPages(unittest.TestCase):
         cls.site = folder / "site"
         subprocess.run([sys.executable, ROOT / "web/toolchain/page.py", cls.site, folder, folder, folder / "minify"], check=True,
                        env={**os.environ, "NETSPLIT_SITE_URL": "https://example.org/netsplit"})
-        scenarios = {f"{p.parent.name}/{p.stem}": json.loads(p.read_bytes()) for p in folder.glob("scenarios/*/*.json")}
+        files = [*folder.glob("scenarios/*/*.json"), *folder.glob("core/scenario/archive/superseded/*/*.json")]
+        scenarios = {f"{p.parent.name}/{p.stem}": json.loads(p.read_bytes()) for p in files}
         cls.lessons = {name: scenario for name, scenario in scenarios.items() if "lesson" in scenario}
 
     def page(self, name: str) -> Page:

@@ -12,6 +12,7 @@ from urllib.parse import parse_qs
 ROOT = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "web/toolchain"))
 import manual  # noqa: E402
+from built_in import scenario_files  # noqa: E402
 
 MANUAL = ROOT / manual.MANUAL
 PICTURES = ROOT / manual.PICTURES
@@ -29,7 +30,7 @@ def staged(page: Path) -> str:
 def embedded_scenarios(page: Path) -> list[tuple[dict, bool]]:
     """The scenario of each live figure, and whether the embed asks for that scenario's field `figure`."""
     queries = [parse_qs(query) for query in re.findall(r"\]\(\S+\?embed=1&(\S+)\)", page.read_text())]
-    return [(json.loads((ROOT / f"scenarios/{query['scenario'][0]}.json").read_text()), query.get("view") == ["figure"])
+    return [(json.loads(scenario_files(ROOT)[query["scenario"][0]].read_text()), query.get("view") == ["figure"])
             for query in queries]
 
 

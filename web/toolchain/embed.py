@@ -1,9 +1,8 @@
 #!/usr/bin/env python3
 """Writes files into C++ sources.
 
-    embed.py scenarios OUT.cpp FOLDER ARCHIVE    the names, the index and the texts of FOLDER/<topic>/<lesson>.json
-                                                 and ARCHIVE/<edition>/<topic>/<lesson>.json
-    embed.py index OUT.cpp FOLDER ARCHIVE        the same without the texts
+    embed.py scenarios OUT.cpp CHECKOUT          the names, the index and the texts of the built-in scenarios and their editions
+    embed.py index OUT.cpp CHECKOUT              the same without the texts
     embed.py modules OUT.c FILE...               every core/script/runtime/<name>.js
     embed.py text OUT.c FUNCTION FILE            a file as the string that a C function returns
     embed.py shaders OUT.h FILE...               every shaders/<name>.glsl
@@ -18,6 +17,8 @@ import re
 import sys
 from pathlib import Path
 from typing import Any
+
+from built_in import edition_files, scenario_files
 
 END_OF_INDEX_FIELD = "\x1f"
 DEFAULT_MINUTES = 5  # as Lesson::minutes
@@ -51,12 +52,6 @@ def text_literal(text: str, path: str) -> str:
     return "\n".join(f'R"{delimiter}({piece}){delimiter}"' for piece in pieces)
 
 
-def named_scenarios(root: str) -> dict[str, str]:
-    """Texts by name, such as "raft/leader_crash", in the order of their files' names."""
-    paths = sorted(path.relative_to(root).as_posix() for path in Path(root).rglob("*.json"))
-    return {path.removesuffix(".json"): text_of(os.path.join(root, path)) for path in paths}
-
-
 def summary_fields(scenario: dict[str, Any], name: str) -> list[Any]:
     """Those of a ScenarioSummary (core/scenario/built_in/built_in.h) after its name, with the loader's defaults."""
     lesson = scenario.get("lesson", {})
@@ -68,15 +63,15 @@ def summary_fields(scenario: dict[str, Any], name: str) -> list[Any]:
             int("challenge" in scenario or ("exercise" in scenario and "program" in scenario))]
 
 
-def index_row(root: str, name: str, text: str) -> str:
+def index_row(path: Path, name: str, text: str) -> str:
     try:
         fields = [str(field) for field in summary_fields(json.loads(text), name)]
     except (ValueError, AttributeError, TypeError) as error:
-        sys.exit(f"{root}/{name}.json: is no scenario ({error}); `netsplit run` on the file says more")
+        sys.exit(f"{path}: is no scenario ({error}); `netsplit run` on the file says more")
     return "".join(field.replace(END_OF_INDEX_FIELD, " ") + END_OF_INDEX_FIELD for field in fields)
 
 
-def scenarios(out: str, root: str, archive: str, with_texts: bool) -> None:
+def scenarios(out: str, checkout: Path, with_texts: bool) -> None:
     """Defines built_in_tables() of core/scenario/built_in/built_in_texts.h."""
     constants: list[str] = []
 
@@ -85,10 +80,10 @@ def scenarios(out: str, root: str, archive: str, with_texts: bool) -> None:
         constants.append(f"constexpr char {constant}[] =\n{text_literal(text, name)};\n")
         return f"{{{constant}, sizeof {constant} - 1}}"
 
-    texts = named_scenarios(root)
-    editions = sorted((int(path.partition("/")[0]), path.partition("/")[2], text)
-                      for path, text in named_scenarios(archive).items())
-    index = view_of("".join(index_row(root, name, text) for name, text in texts.items()), root)
+    files = scenario_files(checkout)
+    texts = {name: text_of(str(path)) for name, path in files.items()}
+    editions = [(edition, name, text_of(str(path))) for edition, name, path in edition_files(checkout)]
+    index = view_of("".join(index_row(files[name], name, text) for name, text in texts.items()), "the index")
     current = "".join(f'    {{"{name}", {view_of(text, name) if with_texts else "{}"}}},\n' for name, text in texts.items())
     archived = "".join(f'    {{"{name}", {edition}, {view_of(text, name) if with_texts else "{}"}}},\n'
                        for edition, name, text in editions)
@@ -178,7 +173,7 @@ def ranges(out: str, header: str, codepoints_file: str) -> None:
 def main(arguments: list[str]) -> None:
     what, rest = arguments[0], arguments[1:]
     if what in ("scenarios", "index"):
-        scenarios(rest[0], rest[1], rest[2], with_texts=what == "scenarios")
+        scenarios(rest[0], Path(rest[1]), with_texts=what == "scenarios")
     elif what == "modules":
         modules(rest[0], rest[1:])
     elif what == "text":

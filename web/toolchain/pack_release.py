@@ -21,6 +21,7 @@ import tempfile
 from pathlib import Path
 
 import page_zip
+from built_in import scenario_files
 from sources import output_of
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -32,8 +33,8 @@ SYSTEM_LIBRARIES = ("ld-linux", "libc.so", "libm.so", "libgcc_s.so", "libstdc++.
 FILE_TIME = 946_684_800  # 2000-01-01, as in the zip
 
 
-def files_below(folder: Path, pattern: str = "*") -> dict[str, Path]:
-    return {path.relative_to(folder).as_posix(): path for path in folder.rglob(pattern) if path.is_file()}
+def files_below(folder: Path) -> dict[str, Path]:
+    return {path.relative_to(folder).as_posix(): path for path in folder.rglob("*") if path.is_file()}
 
 
 def write_tar(out: Path, folder: str, files: dict[str, Path]) -> None:
@@ -53,7 +54,7 @@ def pack_command_line(out: Path, program: Path) -> None:
     files = {"bin/netsplit": program, "share/man/man1/netsplit.1": ROOT / "web/toolchain/install/netsplit.1",
              "share/bash-completion/completions/netsplit": ROOT / "web/toolchain/install/completion.bash"}
     files |= {f"share/doc/netsplit/{name}": ROOT / name for name in (*LICENCES, "CHANGELOG.md", "SECURITY.md")}
-    files |= {f"share/netsplit/scenarios/{name}": path for name, path in files_below(ROOT / "scenarios", "*.json").items()}
+    files |= {f"share/netsplit/scenarios/{name}.json": path for name, path in scenario_files(ROOT).items()}
     write_tar(out / f"{NAME}-linux-{platform.machine()}.tar.gz", NAME, files)
 
 

@@ -20,6 +20,7 @@ import zlib
 from pathlib import Path
 
 from article import article_page
+from built_in import edition_files, scenario_files
 from lesson_pages import SECOND_PART, lesson_pages
 
 
@@ -115,28 +116,12 @@ def main(page: str, checkout: str, program: str, esbuild: str) -> None:
     for translation in sorted(glob.glob(os.path.join(checkout, "web", "words", "*.json"))):
         files["words/" + os.path.basename(translation)] = read(translation)
 
-    scenarios = os.path.join(checkout, "scenarios")
-    index = []
-    readable = {}
-    for folder, _, names in sorted(os.walk(scenarios)):
-        for name in sorted(names):
-            path = os.path.relpath(os.path.join(folder, name), scenarios).replace(os.sep, "/")
-            if not name.endswith(".json"):
-                continue
-            files["scenarios/" + path] = read(os.path.join(folder, name))
-            if path.count("/") == 0:
-                continue
-            try:
-                scenario = json.loads(files["scenarios/" + path])
-                title = scenario.get("title")
-                readable[path[:-len(".json")]] = scenario
-            except (ValueError, AttributeError):
-                title = None
-            index.append({"name": path[:-len(".json")], "title": title if isinstance(title, str) else path})
+    texts = {name: path.read_bytes() for name, path in scenario_files(Path(checkout)).items()}
+    files |= {f"scenarios/{name}.json": text for name, text in texts.items()}
+    files |= {f"scenarios/archive/{edition}/{name}.json": path.read_bytes() for edition, name, path in edition_files(Path(checkout))}
+    scenarios = {name: json.loads(text) for name, text in texts.items()}
+    index = [{"name": name, "title": scenario.get("title", name)} for name, scenario in scenarios.items()]
     files["scenarios/index.json"] = json.dumps(index, indent=1, ensure_ascii=False).encode() + b"\n"
-    archive = Path(checkout, "core", "scenario", "archive")
-    for edition in sorted(archive.glob("**/*.json")):
-        files[f"scenarios/archive/{edition.relative_to(archive).as_posix()}"] = edition.read_bytes()
     files["aws-actions.json"] = aws_actions(checkout)
     files["licenses.txt"] = b"\n\n".join(read(os.path.join(checkout, name)) for name in ("LICENSE", "THIRD_PARTY_NOTICES.txt"))
     files["loading.js"] = files["loading.js"].replace(b"@CHECKSUMS@", checksums(files))
@@ -152,7 +137,7 @@ def main(page: str, checkout: str, program: str, esbuild: str) -> None:
     if "netsplit" not in programs:  # No browser may keep a site that is half built.
         del files["sw.js"]
     # These are for those who come from elsewhere, so no browser keeps them.
-    files.update(lesson_pages(readable, site))
+    files.update(lesson_pages(scenarios, site))
     files.update(stills)
 
     for folder, _, names in os.walk(page, topdown=False):

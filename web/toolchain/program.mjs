@@ -31,9 +31,11 @@ export async function startProgram(folder, name) {
   return { call, text: (...what) => program.UTF8ToString(call(...what)) };
 }
 
-/** Such as "raft/leader_crash". @type {(scenarios: string) => string[]} */
-export const scenarioNames = (scenarios) => readdirSync(scenarios).filter((entry) => !entry.includes(".")).sort().flatMap((topic) =>
-  readdirSync(join(scenarios, topic)).filter((file) => file.endsWith(".json")).sort().map((file) => `${topic}/${file.slice(0, -".json".length)}`));
+/** The files of the built-in scenarios by name, such as "raft/leader_crash". @type {(checkout: string) => Map<string, string>} */
+export const scenarioFiles = (checkout) => new Map(["scenarios", "core/scenario/archive/superseded"].flatMap((folder) =>
+  readdirSync(join(checkout, folder)).filter((entry) => !entry.includes(".")).flatMap((topic) =>
+    readdirSync(join(checkout, folder, topic)).filter((file) => file.endsWith(".json")).map((file) =>
+      /** @type {[string, string]} */ ([`${topic}/${file.slice(0, -".json".length)}`, join(checkout, folder, topic, file)])))).sort());
 
 /** The paths in the site of what a player lacks for a scenario. @type {(player: NodeProgram, name: string) => string[]} */
 export const missingFiles = (player, name) => player.text("netsplit_missing", name).split("\n").filter(Boolean);

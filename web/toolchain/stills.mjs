@@ -1,15 +1,15 @@
 // Writes two still pictures of each built-in figure in both themes, and its words. One is its last frame. The other, NAME.early, stands
-// for its lesson and its incident, whose answers it must not give away. Usage: node stills.mjs PROGRAM_FOLDER SCENARIOS_FOLDER
+// for its lesson and its incident, whose answers it must not give away. Usage: node stills.mjs PROGRAM_FOLDER CHECKOUT
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { scenarioNames, startProgram } from "./program.mjs";
+import { scenarioFiles, startProgram } from "./program.mjs";
 
-const [folder, scenarios] = process.argv.slice(2);
+const [folder, checkout] = process.argv.slice(2);
 const program = await startProgram(folder, "netsplit");
 
 rmSync(join(folder, "stills"), { recursive: true, force: true });
-for (const name of scenarioNames(scenarios)) {
-  const { title, summary, figure, incident } = JSON.parse(readFileSync(join(scenarios, `${name}.json`), "utf8"));
+for (const [name, file] of scenarioFiles(checkout)) {
+  const { title, summary, figure, incident } = JSON.parse(readFileSync(file, "utf8"));
   if (!figure) continue;
   const out = join(folder, "stills", name);
   mkdirSync(dirname(out), { recursive: true });

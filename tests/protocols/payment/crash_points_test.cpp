@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "tests/protocols/payment/lab.h"
+#include "tests/scenario_file.h"
 
 namespace netsplit::payment::crash_points_test {
 namespace {
@@ -140,8 +141,7 @@ std::string table_of_lesson(const std::string& design, const std::array<Column, 
 
 /// All that the lesson tells in its steps.
 std::string text_of_lesson(const std::string& name) {
-  std::ifstream file(std::string(NETSPLIT_SOURCE_DIR "/scenarios/payment/") + name + ".json");
-  const auto scenario = nlohmann::json::parse(file);
+  const auto scenario = nlohmann::json::parse(scenario_on_disk("payment/" + name));
   std::string text;
   for (const auto& step : scenario.at("lesson").at("steps")) text += step.value("text", "") + "\n";
   return text;

@@ -23,7 +23,7 @@ from designs import FOLDER, WINNERS, design
 from sample import THOROUGH, sample
 from systems import Unsuitable, draw_system
 
-SCENARIOS = Path(__file__).resolve().parents[3] / "scenarios"
+FOLDERS = [Path(__file__).resolve().parents[3] / folder for folder in ("scenarios", "core/scenario/archive/superseded")]
 # Fields of a machine, with what they are when they are left out.
 SHARED_FIELDS = {("cpu", "cores"): 1, ("clock", "offset"): "0s", ("clock", "drift_ppm"): 0, ("region",): "", ("rack",): ""}
 LISTS_OF_NODES = {"node", "nodes", "from", "to", "servers", "members", "backends"}
@@ -127,7 +127,7 @@ CAPACITY = ["capacity", "FILE", "--events", "0"]
 
 
 def built_in_cases():
-    files = sorted(SCENARIOS.glob("*/*.json"))
+    files = sorted((file for folder in FOLDERS for file in folder.glob("*/*.json")), key=lambda file: file.parts[-2:])
     scenarios = {f"{file.parent.name}/{file.stem}": json.loads(file.read_text()) for file in files}
     for name in sample(list(scenarios), 12):
         yield name, scenarios[name], [RUN]

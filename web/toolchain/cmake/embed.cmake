@@ -25,9 +25,7 @@ std::span<const EmbeddedScenario> embedded_scenarios();
   add_library(netsplit_scenarios_header INTERFACE)
   target_include_directories(netsplit_scenarios_header INTERFACE "${folder}")
 
-  set(current "${PROJECT_SOURCE_DIR}/scenarios")
-  set(archive "${PROJECT_SOURCE_DIR}/core/scenario/archive")
-  file(GLOB_RECURSE files CONFIGURE_DEPENDS "${current}/*.json" "${archive}/*.json")
+  file(GLOB_RECURSE files CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/scenarios/*.json" "${PROJECT_SOURCE_DIR}/core/scenario/archive/*.json")
   # The list is a file, so that a scenario removed also rebuilds this.
   string(JOIN "\n" list ${files})
   file(CONFIGURE OUTPUT "${folder}/files.txt" CONTENT "${list}\n" @ONLY)
@@ -35,8 +33,8 @@ std::span<const EmbeddedScenario> embedded_scenarios();
   set(modes scenarios index)
   foreach(target mode IN ZIP_LISTS targets modes)
     add_custom_command(OUTPUT "${folder}/${mode}.cpp"
-      COMMAND "${Python3_EXECUTABLE}" "${NETSPLIT_EMBED}" ${mode} "${folder}/${mode}.cpp" "${current}" "${archive}"
-      DEPENDS "${NETSPLIT_EMBED}" "${folder}/files.txt" ${files} VERBATIM)
+      COMMAND "${Python3_EXECUTABLE}" "${NETSPLIT_EMBED}" ${mode} "${folder}/${mode}.cpp" "${PROJECT_SOURCE_DIR}"
+      DEPENDS "${NETSPLIT_EMBED}" "${PROJECT_SOURCE_DIR}/web/toolchain/built_in.py" "${folder}/files.txt" ${files} VERBATIM)
     add_library(${target} STATIC "${folder}/${mode}.cpp")
     target_include_directories(${target} PUBLIC "${folder}" PRIVATE "${PROJECT_SOURCE_DIR}")
   endforeach()

@@ -10,7 +10,8 @@ install(TARGETS netsplit RUNTIME)
 if(TARGET netsplit-desktop)
   install(TARGETS netsplit-desktop RUNTIME)
 endif()
-install(DIRECTORY "${PROJECT_SOURCE_DIR}/scenarios/" DESTINATION "${shared}/scenarios" FILES_MATCHING PATTERN "*.json")
+install(DIRECTORY "${PROJECT_SOURCE_DIR}/scenarios/" "${PROJECT_SOURCE_DIR}/core/scenario/archive/superseded/"
+  DESTINATION "${shared}/scenarios" FILES_MATCHING PATTERN "*.json")
 # Another compiler builds the page; where that was not done, there is none.
 install(DIRECTORY "${PROJECT_SOURCE_DIR}/build/web/" DESTINATION "${shared}/page" OPTIONAL)
 install(FILES "${PROJECT_SOURCE_DIR}/LICENSE" "${PROJECT_SOURCE_DIR}/THIRD_PARTY_NOTICES.txt"

@@ -102,7 +102,7 @@ add_custom_command(OUTPUT "${page_program}/schema.json"
 
 # What the page shows of a figure while the program loads.
 add_custom_command(OUTPUT "${page_program}/stills.done"
-  COMMAND ${node_briefly} "${toolchain_dir}/stills.mjs" "${page_program}" "${PROJECT_SOURCE_DIR}/scenarios"
+  COMMAND ${node_briefly} "${toolchain_dir}/stills.mjs" "${page_program}" "${PROJECT_SOURCE_DIR}"
   DEPENDS netsplit-page "${toolchain_dir}/stills.mjs" "${toolchain_dir}/program.mjs" VERBATIM)
 
 # The scenario editor: one script of its own, loaded when it is opened.

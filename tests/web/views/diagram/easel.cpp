@@ -3,11 +3,11 @@
 #include <fmt/format.h>
 
 #include <catch2/catch_test_macros.hpp>
-#include <fstream>
 #include <utility>
 
 #include "core/lesson/moves.h"
 #include "core/scenario/teaching/default_diagram.h"
+#include "tests/scenario_file.h"
 #include "web/base/raster/raster.h"
 
 namespace netsplit {
@@ -23,9 +23,7 @@ Easel::Easel() {
 Easel::~Easel() { ImGui::DestroyContext(); }
 
 Scenario Easel::load(std::string_view name) {
-  std::string text;
-  std::getline(std::ifstream(fmt::format("scenarios/{}.json", name)), text, '\0');
-  auto loaded = load_scenario(text, name);
+  auto loaded = load_scenario(scenario_on_disk(name), name);
   if (const auto* error = std::get_if<InputError>(&loaded)) FAIL(name << ": " << error->path << ": " << error->message);
   return std::get<Scenario>(std::move(loaded));
 }
