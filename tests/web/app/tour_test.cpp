@@ -213,7 +213,7 @@ TEST_CASE("The stage shows the logs of a step that asks for them", "[tour]") {
   student.go_to(4900ms);
   const Rect strip = student.widget("diagram");
   for (const std::string db : {"db1", "db2", "db3"}) {
-    CHECK(has(student.entry(db, 3), "x=a2"));
+    CHECK(has(student.entry(db, 3), ": b"));
     CHECK(student.entry(db, 5).empty());
     CHECK(student.widget(student.entry(db, 3)).min.x == student.widget(student.entry("db1", 3)).min.x);
     CHECK(student.widget("stage.name." + db).max.y <= strip.min.y);
