@@ -1,7 +1,10 @@
 #include "core/lesson/run_values.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 
+#include "core/lesson/fact_values.h"
 #include "core/protocols/tables.h"
 #include "core/scenario/measures/amount_text.h"
 #include "core/scenario/settings.h"
@@ -11,6 +14,10 @@ namespace {
 
 constexpr std::string_view kSetting = "setting: ";
 constexpr std::string_view kRequests = "requests/";
+constexpr std::string_view kFacts = "facts/";
+constexpr std::string_view kTotal = "total/";
+/// After these, a role has lost its memory.
+constexpr RecordKind kEndsOfLife[] = {RecordKind::restarted, RecordKind::removed};
 constexpr std::string_view kExhibit = "exhibit: ";
 
 /// The second cell of the row that begins with this key, in a family's own tables.
@@ -89,6 +96,41 @@ const Value* message_in(const Timeline& timeline, const Record& record) {
   return nullptr;
 }
 
+/// How much of a counter the node has forgotten in its restarts so far. Its earlier lives are gone, so the run is made again.
+/// Nothing if that would hold up a frame.
+std::optional<Reading> forgotten(const Scenario& scenario, const Timeline& shown, NodeId node, std::string_view path) {
+  constexpr std::uint64_t kMostEvents = 300'000;
+  if (shown.world().effort() > kMostEvents) return std::nullopt;
+  Timeline again(scenario.spec, {scenario.limits(scenario.until)});
+  again.plan(shown.commands());
+  const auto count_at = [&](Time at) {
+    again.seek(at);
+    const auto value = value_at(describe_node(again.world(), node).role, path);
+    return value && again.world().state(node) != HostState::absent ? value->number.value_or(0) : 0;
+  };
+  std::int64_t sum = 0;
+  shown.recorder().for_each(0, shown.world().records(), [&](RecordId, const Record& record) {
+    if (record.node != node || record.time == Time{} ||
+        std::count(std::begin(kEndsOfLife), std::end(kEndsOfLife), record.kind) == 0)
+      return true;
+    const std::int64_t before = count_at(record.time - Duration{1});
+    sum += std::max<std::int64_t>(0, before - count_at(record.time));
+    return true;
+  });
+  return reading_of(Amount{Amount::Unit::number, sum, {}});
+}
+
+/// How long the request took that this client has ended last, served or not.
+std::optional<Reading> latest_request(const Timeline& timeline, NodeId client) {
+  const Operation* latest = nullptr;
+  for (const Operation& each : timeline.recorder().operations())
+    if (each.client == client && each.outcome != Outcome::pending && each.completed <= timeline.world().now() &&
+        (!latest || each.completed >= latest->completed))
+      latest = &each;
+  if (!latest) return std::nullopt;
+  return reading_of(Amount{Amount::Unit::duration, (latest->completed - latest->invoked).count(), {}});
+}
+
 }  // namespace
 
 void Scope::add(std::string name, std::string text) {
@@ -162,7 +204,7 @@ void RunValues::note(std::string_view name, bool found) {
 }
 
 std::optional<Reading> RunValues::setting(std::string_view path) {
-  const auto [place, is_new] = settings_.try_emplace(std::string(path));
+  const auto [place, is_new] = constants_.try_emplace(std::string(path));
   if (!is_new) return place->second;
   const auto value = setting_at(scenario_->document(), path);
   if (const auto* text = std::get_if<std::string>(&value)) place->second = reading_of(*text);
@@ -182,6 +224,7 @@ std::optional<Reading> RunValues::find(std::string_view name, const Scope& scope
   if (node != kNobody) {
     if (path == "standing") return Reading{described(node).standing};
     if (auto field = value_at(described(node).role, path)) return field;
+    if (path == "up") return reading_of(is_off(world.state(node)) ? "0" : "1");
     if (path == "node") return Reading{world.host(node).name};
   }
   for (const NamedMeasure& measure : scenario_->measures) {
@@ -190,7 +233,32 @@ std::optional<Reading> RunValues::find(std::string_view name, const Scope& scope
     gauge.follow_shown(*timeline_);
     if (const auto amount = gauge.read(world, world.now())) return reading_of(*amount);
   }
+  if (const auto count = path.starts_with(kFacts) ? count_facts(world, node, path.substr(kFacts.size())) : std::nullopt)
+    return reading_of(Amount{Amount::Unit::number, *count, {}});
+  const auto total_of = [&](NodeId of, std::string_view field) -> std::optional<std::int64_t> {
+    const auto own = world.state(of) == HostState::absent ? std::nullopt : value_at(described(of).role, field);
+    std::int64_t restarts = 0;
+    for (const RecordKind kind : kEndsOfLife) {
+      const Measure count{.kind = Measure::Kind::count, .record = kind, .node = of};
+      Gauge& gauge = gauges_.try_emplace(fmt::format("{} {}", name_of(kind), index_of(of)), count).first->second;
+      gauge.follow_shown(*timeline_);
+      restarts += gauge.read(world, world.now()).value_or(Amount{}).number;
+    }
+    if (restarts == 0) return own ? own->number : std::nullopt;
+    const auto [lost, is_new] = constants_.try_emplace(fmt::format("{} of {} after {}", field, index_of(of), restarts));
+    if (is_new) lost->second = forgotten(*scenario_, *timeline_, of, field);
+    if (!lost->second) return std::nullopt;
+    return (own ? own->number.value_or(0) : 0) + lost->second->number.value_or(0);
+  };
+  if (path.starts_with(kTotal)) {
+    std::optional<std::int64_t> sum;
+    for (std::size_t i = 0; i < world.nodes(); ++i)
+      if (node == kNobody || node == node_id(i))
+        if (const auto total = total_of(node_id(i), path.substr(kTotal.size()))) sum = sum.value_or(0) + *total;
+    return sum ? std::optional(reading_of(Amount{Amount::Unit::number, *sum, {}})) : std::nullopt;
+  }
   if (!path.starts_with(kRequests)) return std::nullopt;
+  if (path.substr(kRequests.size()) == "latest") return latest_request(*timeline_, node);
   RequestTally& tally = requests_.try_emplace(node, node).first->second;
   tally.follow(*timeline_);
   return tally.read(path.substr(kRequests.size()));

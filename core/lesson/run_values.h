@@ -54,7 +54,7 @@ class RunValues {
   std::map<NodeId, DescribedNode> nodes_;
   std::map<std::string, Gauge> gauges_;
   std::map<NodeId, RequestTally> requests_;
-  std::map<std::string, std::optional<Reading>> settings_;
+  std::map<std::string, std::optional<Reading>> constants_;  ///< Settings, and what restarts have reset.
   std::map<std::string, bool, std::less<>> looked_for_;
 };
 

@@ -46,6 +46,12 @@ Time VotesHistory::locked_since(NodeId voter, Time now) const {
   return found->second.until(now).back().at;
 }
 
+bool VotesHistory::is_locked_again(NodeId voter, Time now) const {
+  if (locked_since(voter, now) == kForever) return false;
+  const auto past = locks_.at(voter).until(now);
+  return std::count_if(past.begin(), past.end(), [](const auto& change) { return change.value; }) > 1;
+}
+
 std::uint64_t VotesHistory::hue_of(const std::string& value, Time now) const {
   const auto found = hues_.find(value);
   return found != hues_.end() && found->second.first <= now ? found->second.second : fnv1a(value);

@@ -63,6 +63,8 @@ class VotesHistory {
   bool is_in_group(NodeId node, Time now) const { return group_.contains(node) && group_.at(node) <= now; }
   /// Since when a voter has been locked; kForever if it is not.
   Time locked_since(NodeId voter, Time now) const;
+  /// It had heard the decision, but a crash has taken it back to its vote.
+  bool is_locked_again(NodeId voter, Time now) const;
   /// Values are numbered as they first appear.
   std::uint64_t hue_of(const std::string& value, Time now) const;
 

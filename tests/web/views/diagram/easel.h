@@ -43,6 +43,7 @@ class Easel {
   /// Its texts that overlap, are cut off or leave the room.
   std::vector<std::string> unreadable() const;
 
+  const Scenario& scenario() const { return scenario_; }
   Timeline& timeline() { return *timeline_; }
   NodeId node(std::string_view name) const { return timeline_->world().find(name); }
 

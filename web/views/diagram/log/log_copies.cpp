@@ -108,6 +108,7 @@ void Painter::paint_loss_words(const Block& block, const Box& cells, bool is_hel
                                                             : trf("{} confirmed, then lost", count);
   const std::string why = block.log->kind != Kind::replica ? tr("it was only in memory")
                           : last.was_in_memory             ? trf("{} crashed before fsync", leader)
+                          : block.log->copies.size() == 1  ? tr("one copy, not on disk")
                           : last.was_there                 ? trf("{} did not keep its copy", leader)
                                                            : trf("never copied to {}", leader);
   const Type type{canvas_.tone(Tone::bad), canvas_.is_narrow() ? 12 : 14, true};

@@ -25,7 +25,7 @@ Box Painter::paint_pointer(Point tip, const std::string& name, ImU32 ink, bool f
 /// A bracket from a reader to the end of the log.
 void Painter::paint_lag(const Block& block, double next, Point tip, const Box& pointer) {
   const auto behind = std::llround(block.log->end.at_or(moment_.now, 0) - next);
-  if (behind < 2 || !subject_.shows("lag")) return;
+  if (behind < 1 || !subject_.shows("lag")) return;
   const Type type{canvas_.tone(Tone::waiting), 12, true};
   const float y = tip.y + 7;
   const float end = std::max(pointer.max.x + 3, grid_.x(block, moment_.sliding(block.log->end)) - 3);
@@ -80,9 +80,10 @@ void Painter::paint_group(const Block& block, const LogTraffic::Group& group, fl
     const Box mark = paint_pointer(tip_at(saved), prefix + (told->rebalances ? tr("nobody: rebalance") : tr("nobody")),
                                    canvas_.tone(Tone::waiting), false);
     paint_lag(block, saved, tip_at(saved), mark);
-    const std::string sentence = told->rebalances
-                                     ? trf("Nobody reads {} while the group {} rebalances.", log, group.name)
-                                     : trf("No member of the group {} reads {}.", group.name, log);
+    const std::string sentence =
+        (told->rebalances ? trf("Nobody reads {} while the group {} rebalances.", log, group.name)
+                          : trf("No member of the group {} reads {}.", group.name, log)) +
+        trf(" It has {} entries left to read.", std::max(0LL, std::llround(block.log->end.at_or(now, 0) - saved)));
     canvas_.explain(mark, sentence);
     canvas_.say(sentence);
   }

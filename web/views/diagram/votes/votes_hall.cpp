@@ -206,6 +206,8 @@ class Hall {
       look.status = trf("locked for {:.1f} s", static_cast<double>((moment_.now - since).count()) / 1e9);
     else if (commits_ && look.status == moment_.worded(voter.holds.value))
       look.status.clear();
+    if (scene_.history.is_locked_again(voter.node, moment_.now))
+      look.status = look.down ? tr("crashed, decision not on disk") : tr("locked again, decision not on disk");
     const float line = cell.size().y < 100 ? 14 : 18;
     const float below = line * (voters_count_ ? 3 : 2) + 4;
     const float height = std::clamp(cell.size().y - below - (commits_ ? 0 : 8), 12.0f, commits_ ? 64.0f : 56.0f);
