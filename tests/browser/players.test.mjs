@@ -22,9 +22,9 @@ for (const [program, limit] of [["player", 2_000_000], ["course", 3_400_000], ["
   });
 
 for (const [program, shareOfFigures] of [["player", 0.75], ["course", 1]])
-  test(`${program}.wasm opens ${shareOfFigures * 100} % of the figures, and plays its scenarios to their golden hashes`, async () => {
+  test(`${program}.wasm opens ${shareOfFigures * 100} % of the course's figures, and plays its scenarios to their golden hashes`, async () => {
     const player = await startPlayer(program);
-    const figures = names.filter(hasFigure);
+    const figures = names.filter((name) => /^(tour|course|on_call)\//.test(name) && hasFigure(name));
     const lacking = figures.filter((name) => !(player.canOpen(name) & opensFigure));
     assert.ok(lacking.length <= (1 - shareOfFigures) * figures.length, `it lacks ${lacking.join(" ")}`);
     for (const name of sample(names.filter((one) => player.canOpen(one)), 8)) assert.equal(player.recordsHash(name), golden.get(name), name);

@@ -3,6 +3,7 @@
 
 #include "core/protocols/family.h"
 #include "core/protocols/token_ring/claims.h"
+#include "core/protocols/token_ring/facts.h"
 #include "core/protocols/token_ring/member.h"
 #include "core/protocols/token_ring/mutations.h"
 
@@ -36,7 +37,9 @@ const Family& family() {
       .title = "token ring",
       .about = "machines that take turns without anybody in charge, and wait for one that is gone",
       .roles = kRoles,
-      .terms = kTerms};
+      .terms = kTerms,
+      .facts = &fact_sources,
+      .diagram = DiagramKind::timeline};
   return kFamily;
 }
 
