@@ -110,6 +110,13 @@ std::string counted(const std::vector<DraftPart>& parts, std::size_t part, int c
   if (count == 1) return one;
   const std::string_view stem = stem_of_part(one);
   const int first = std::max(1, leading_number(one.substr(stem.size())));
+  // The numbers of "api" and "api2" would run into each other. With a hyphen, both keep their names.
+  const auto is_namesake = [&](const DraftPart& other) {
+    return &other != &parts[part] &&
+           (stem_of_part(other.name) == stem || stem_of_part(other.name) == std::string(stem) + '-');
+  };
+  if (parts[part].nodes.size() == 1 && std::any_of(parts.begin(), parts.end(), is_namesake))
+    return free_range(one + '-', 1, count, other_names(parts, part));
   return free_range(stem, first, count, other_names(parts, part));
 }
 

@@ -42,6 +42,10 @@ void Keyboard::read_walk(Sheet sheet) {
   if (covered_ && sheet != Sheet::palette &&
       (ImGui::IsKeyPressed(ImGuiKey_DownArrow) || ImGui::IsKeyPressed(ImGuiKey_UpArrow)))
     io.ConfigFlags |= ImGuiConfigFlags_NavEnableKeyboard;
+  // Dear ImGui closes it only during keyboard navigation.
+  if (const int menus = ImGui::GetCurrentContext()->OpenPopupStack.Size;
+      menus > 0 && !walking && sheet == Sheet::none && !io.WantTextInput && ImGui::IsKeyPressed(ImGuiKey_Escape, false))
+    ImGui::ClosePopupToLevel(menus - 1, true);
   const bool left = ImGui::IsMouseClicked(0) || (ImGui::IsKeyPressed(ImGuiKey_Escape, false) && !covered_);
   if (left) io.ConfigFlags &= ~ImGuiConfigFlags_NavEnableKeyboard;
 }

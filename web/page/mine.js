@@ -29,7 +29,10 @@
   function add(name, text) {
     const same = there().find((one) => one.text === text);
     if (same) return same;
-    const one = { id: store.freeId(name), name: titleOf(text) || name, text, changed: now(), removed: 0 };
+    const title = titleOf(text) || name;
+    let shown = title;
+    for (let number = 2; there().some((one) => one.name === shown); number++) shown = `${title} (${number})`;
+    const one = { id: store.freeId(name), name: shown, text, changed: now(), removed: 0 };
     store.writeScenario(one);
     return one;
   }

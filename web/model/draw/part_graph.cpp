@@ -143,7 +143,9 @@ std::string name_of_box(const DraftPart& part, const std::vector<DraftPart>& par
   const std::string_view stem = stem_of_part(part.name);
   const auto namesakes =
       std::count_if(parts.begin(), parts.end(), [&](const DraftPart& p) { return stem_of_part(p.name) == stem; });
-  return part.name != part.nodes.front() && stem.size() > 1 && namesakes == 1 ? std::string(stem) : part.name;
+  return part.name != part.nodes.front() && stem.size() > 1 && namesakes == 1
+             ? std::string(stem.substr(0, stem.find_last_not_of('-') + 1))
+             : part.name;
 }
 
 Patch without_positions(const ScenarioDocument& document) {

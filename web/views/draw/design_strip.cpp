@@ -219,6 +219,8 @@ std::vector<StripFigure> strip_figures(const PanelContext& context, const Design
   const auto recent = [&](std::string_view name) {
     return is_wide ? trf("{}, last {} s", name, kRecentWindow / 1s) : std::string(name);
   };
+  // The traffic, which is part of the bill, is measured together with the limit.
+  const bool is_provisional = design.load() > 0 && !design.limit();
   std::vector<StripFigure> figures{
       {"served", now.is_estimate ? tr("Served, estimated") : recent(tr("Served")), served_words(now),
        before && before->served ? served_words(*before) : "",
@@ -228,13 +230,14 @@ std::vector<StripFigure> strip_figures(const PanelContext& context, const Design
        4.2f, tr("Served")},
       {"p99", recent("p99"), p99_words(now), before && before->p99 ? p99_words(*before) : "", Tone::plain,
        is_wide ? 3.9f : 2.6f, "p99"},
-      {"dollars", tr("A month"),
+      {"dollars", is_provisional ? tr("A month, estimated") : tr("A month"),
        design.cost().unpriced.empty() ? dollars(now.dollars) : partial_price_words(design.cost()),
        before && (before->dollars > 0 || design.cost().unpriced.empty()) &&
                dollars(before->dollars) != dollars(now.dollars)
            ? capacity::dollar_words(before->dollars)
            : "",
-       challenge && std::round(now.dollars) > budget ? Tone::bad : Tone::plain, 3.5f},
+       challenge && std::round(now.dollars) > budget ? Tone::bad : Tone::plain, 3.5f,
+       is_provisional ? tr("Estimate") : tr("A month")},
       {"limit", std::string(limit_title(design)), limit_words(design, context.world()), "",
        is_over ? Tone::bad : Tone::plain, 6}};
   const bool is_broken = !now.broken_claim.empty();

@@ -114,15 +114,21 @@ void DrawPanel::draw(const PanelContext& context) {
   scroll_by_finger(context.ui);
   ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, ImVec2(kGap, kGap));
   const std::size_t part = chosen(context);
-  // A phone shows little without scrolling, so the parts that can be added come first.
+  // A phone shows little without scrolling. So the parts that can be added come first, or the form of a box that was tapped.
+  if (std::exchange(shown_part_, part) != part) {
+    has_form_first_ = context.phone && ImGui::GetIO().MouseClickedPos[0].y < ImGui::GetWindowPos().y &&
+                      ImGui::GetTime() - ImGui::GetIO().MouseClickedTime[0] < 1;
+    if (has_form_first_) ImGui::SetScrollY(0);
+  }
   if (!context.phone) draw_title(context);
   if (context.scenario.challenge && !drawing_.level.missing_work.empty())
     paragraph(context.ui, context.fonts().regular14, context.ui.theme.tone(Tone::bad), drawing_.level.missing_work);
   if (drawing_.line_from != kNone && drawing_.line_from < drawing_.parts().size()) {
     draw_targets(context);
   } else if (part != kNone) {
-    list_.draw(context, part);
+    if (!has_form_first_) list_.draw(context, part);
     draw_part(context, part);
+    if (has_form_first_) list_.draw(context, part);
   } else {
     draw_subject(context);
   }
@@ -209,7 +215,8 @@ void DrawPanel::draw_title(const PanelContext& context) {
 void DrawPanel::draw_part(const PanelContext& context, std::size_t part) {
   const DraftPart& p = drawing_.parts()[part];
   heading(context.ui, p.kind ? tr(p.kind->label) : std::string_view(p.role));
-  const std::string stem(p.nodes.size() > 1 ? stem_of_part(p.name) : std::string_view(p.name));
+  std::string stem(p.nodes.size() > 1 ? stem_of_part(p.name) : std::string_view(p.name));
+  if (stem.ends_with('-')) stem.pop_back();
   const ButtonLook remove{.icon = ICON_TRASH_2, .tip = tr("Remove it (Del)"), .kind = ButtonKind::danger};
   const float width = ImGui::GetContentRegionAvail().x - button_width(context.ui, remove) - kGap;
   if (const auto typed = form_.text(context, "draw.name", tr("Name"), p.label.empty() ? stem : p.label, width))

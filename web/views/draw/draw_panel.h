@@ -39,6 +39,8 @@ class DrawPanel {
   PartList list_;
   SettingsForm settings_;
   std::size_t hint_for_ = Drawing::kNone;
+  std::size_t shown_part_ = Drawing::kNone;
+  bool has_form_first_ = false;
 };
 
 }  // namespace netsplit

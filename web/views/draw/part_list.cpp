@@ -10,6 +10,7 @@
 #include "core/search/capacity/capacity_words.h"
 #include "core/text/plain_text.h"
 #include "icons.h"
+#include "web/base/widgets/double_click.h"
 #include "web/base/words.h"
 #include "web/model/draw/part_graph.h"
 
@@ -82,7 +83,7 @@ bool PartList::draw_tiles(const PanelContext& context, const std::vector<Tile>& 
                      origin.y + pitch.y * static_cast<float>(row)};
     const ImVec2 max{min.x + pitch.x - kTileGap, min.y + pitch.y - kTileGap};
     ImGui::SetCursorScreenPos(min);
-    if (ImGui::InvisibleButton(tile.id.c_str(), {max.x - min.x, max.y - min.y})) {
+    if (ImGui::InvisibleButton(tile.id.c_str(), {max.x - min.x, max.y - min.y}) && !ends_double_click()) {
       context.ask(request::Draw(tile.request));
       is_used = true;
     } else if (!context.ui.touch && ImGui::IsItemActive() && ImGui::IsMouseDragging(ImGuiMouseButton_Left)) {
@@ -106,7 +107,12 @@ bool PartList::draw_tiles(const PanelContext& context, const std::vector<Tile>& 
 void PartList::draw_group(const PanelContext& context, PartGroup group, std::size_t part) {
   const std::vector<const PartKind*> with_keys = kinds_in(PartGroup::common);
   std::vector<Tile> tiles;
-  for (const PartKind* kind : offered(context, group)) {
+  std::vector<const PartKind*> kinds = offered(context, group);
+  // A tab hides the common parts, and readers look for their database among the others.
+  if (group == PartGroup::data && part != Drawing::kNone)
+    for (const PartKind* kind : offered(context, PartGroup::common))
+      if (shape_of_role(kind->role) == PartShape::store) kinds.insert(kinds.begin(), kind);
+  for (const PartKind* kind : kinds) {
     const auto key = std::find(with_keys.begin(), with_keys.end(), kind) - with_keys.begin();
     tiles.push_back(
         {fmt::format("draw.add.{}", kind->id),

@@ -27,7 +27,39 @@ TEST_CASE("the chosen group of the list stays open", "[design]") {
   Sketch desk;
   desk.clicks({"part.api", "draw.group.data", "draw.add.kafka", "draw.add.kafka_worker", "part.api"});
   CHECK(desk.has_widget("draw.add.mysql"));
+  CHECK(desk.has_widget("draw.add.postgres"));
   CHECK(desk.has_widget("part.worker"));
+}
+
+TEST_CASE("a double click on a part's bin adds nothing from the list that takes its place", "[design]") {
+  Sketch desk;
+  desk.clicks({"part.api"});
+  const std::size_t parts = desk.widgets("part.price.").size();
+  const Rect bin = desk.widget("draw.remove");
+  desk.move({bin.min.x + 8, bin.min.y + 8});
+  for (const bool down : {true, false, true, false}) {
+    ImGui::GetIO().AddMouseButtonEvent(0, down);
+    desk.rest(3);
+  }
+  desk.rest(20);
+  CHECK(desk.widgets("part.price.").size() == parts - 1);
+}
+
+TEST_CASE("two services keep their names when both get more machines", "[design]") {
+  Designer desk(empty_draft("Two").c_str());
+  desk.clicks({"draw.add.service", "draw.add.service", "part.api", "draw.count.more", "part.api2", "draw.count.more"});
+  CHECK(desk.has_widget("part.api"));
+  CHECK(desk.has_widget("part.api2"));
+}
+
+TEST_CASE("Escape closes a menu of the drawing", "[design]") {
+  Sketch desk;
+  desk.clicks({"draw.add.zone"});
+  desk.press(ImGuiKey_Escape);
+  desk.clicks({"draw.frames"});
+  REQUIRE(ImGui::IsPopupOpen("", ImGuiPopupFlags_AnyPopup));
+  desk.press(ImGuiKey_Escape);
+  CHECK_FALSE(ImGui::IsPopupOpen("", ImGuiPopupFlags_AnyPopup));
 }
 
 }  // namespace netsplit::design_test
