@@ -204,13 +204,17 @@ Expected<std::string_view> packed_part(std::string_view text) {
 
 Expected<std::string> unpack_exactly(std::string_view part) {
   const auto packed = base64url_decode(part);
-  if (!packed) return link_error("the link is damaged: it has characters that are not base64url");
+  const auto is_digit_of_link = [](char c) { return base64url_decode(std::string{c, 'A'}).has_value(); };
+  if (!packed && !std::all_of(part.begin(), part.end(), is_digit_of_link))
+    return link_error("the link is damaged: it has characters that are not base64url");
+  constexpr const char* kCutShort = "this link is cut short or damaged; expected all of it, up to its last character";
+  if (!packed) return link_error(kCutShort);
   std::string json;
   switch (inflate_text(*packed, kLongestText, json)) {
     case Inflated::whole: return json;
     case Inflated::too_long:
       return link_error(fmt::format("the link unpacks to more than {} bytes, which is the limit", kLongestText));
-    default: return link_error("the link is damaged; was it cut off?");
+    default: return link_error(kCutShort);
   }
 }
 

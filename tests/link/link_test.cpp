@@ -228,7 +228,8 @@ TEST_CASE("what is no link, of another version, or a bomb is told in one line") 
   CHECK(contains(refusal("https://example.org/"), "is not a link"));
   CHECK(contains(refusal("#v2.abc"), "its format is v2, and this one reads v1"));
   CHECK(contains(refusal("#v1.a!b"), "not base64url"));
-  CHECK(contains(refusal("#v1.AAAA"), "damaged"));
+  for (const char* cut : {"#v1.AAAA", "#v1.q1YqU", "#v1.q1YqU7"})
+    CHECK(contains(refusal(cut), "this link is cut short"));
   CHECK(contains(refusal(packed(std::string(8 << 20, '\0'))), "more than 262144 bytes"));
   CHECK(contains(refusal(packed("nonsense")), "expected valid JSON"));
   CHECK(contains(refusal(packed(std::string(100'000, '['))), "levels of nesting"));

@@ -9,6 +9,7 @@ import { Source } from "./source.mjs";
 import { libraryParts, taskParts } from "./task.mjs";
 
 const { call, tr, trf } = netsplitPage;
+const placeOfSolved = (/** @type {string} */ exercise) => `solved/${exercise}`;
 const checkAfterMs = 700;
 
 export class CodeEditor {
@@ -79,9 +80,20 @@ export class CodeEditor {
     const option = (/** @type {string} */ value, /** @type {string} */ words) => make("option", { value, selected: value === key }, words);
     const list = make("select", { ariaLabel: tr("Exercise"), className: "title", onchange: () => call("netsplit_code_open", list.value) },
       ...exercises.some(({ name }) => name === key) ? [] : [option(key, title)],
-      make("optgroup", { label: tr("Exercises") }, ...exercises.map((each, i) => option(each.name, `${i + 1}. ${each.title}`))),
+      make("optgroup", { label: tr("Exercises") }, ...exercises.map((each, i) => option(each.name, `${i + 1}. ${each.title}${netsplitPage.store.read(placeOfSolved(each.name)) ? " \u2713" : ""}`))),
       make("optgroup", { label: tr("Start from nothing") }, ...workloads.map((name) => option(name, name))));
     return list;
+  }
+
+  /** Ticks the exercise in the list, and offers the next one. */
+  markSolved() {
+    const { key, exercises } = this.scenario;
+    const place = exercises.findIndex(({ name }) => name === key);
+    if (place < 0) return;
+    netsplitPage.store.set(placeOfSolved(key), "1");
+    this.root.querySelector("select.title")?.replaceWith(this.exerciseList());
+    const next = exercises[place + 1];
+    if (next) this.status.append(" ", button(trf("Next: {}", next.title), () => call("netsplit_code_open", next.name)));
   }
 
   showNames() {
@@ -227,6 +239,7 @@ export class CodeEditor {
         return this.say(tr("These few requests pass now. They are one shrunk run: test your code in the whole exercise, too."));
       if (test.failure || scenario !== this.scenario || seeds.length < this.scenario.seeds || !sameFiles(test.files, this.source.files)) return;
       this.handIn(true);
+      this.markSolved();
       if (scenario.is_homework) this.status.append(" ", button(tr("Hand it in"), () => netsplitPage.ask("homework")));
       if (!sameFiles(this.staged, test.files)) this.stage(test.files);
     } catch (error) {
