@@ -11,8 +11,7 @@ test("from the gallery to a lesson and on, back, forward, and a reload stays whe
   const { page, errors } = await open(t, { start: true });
   await until(page, (s) => s.sheet === 1, "the gallery");
   assert.match(await page.title(), /^Netsplit: learn/);
-  await click(page, "gallery.map");
-  await click(page, "gallery.chapter.consensus");
+  await click(page, "gallery.go.examples");
   await click(page, "gallery.raft/steady_state");
   await shows(page, "raft/steady_state");
   assert.equal(address(page), "?scenario=raft/steady_state");

@@ -26,16 +26,15 @@ test("what divides by zero, aborts or throws is told in its place, and all else 
   await until(page, (s) => s.notice.startsWith("The text view failed: an error in the program (the page's own fault)"), "a word of the text view");
   await screenshot(page, "fault_panel");
   await click(page, "notice.close");
-  await provoke(page, "picture/raft/leader_crash", "divides");
+  await provoke(page, "picture/tour/fallacies", "divides");
   await click(page, "top.title");
-  await click(page, "gallery.map");
-  await click(page, "gallery.chapter.consensus");
-  await widget(page, "gallery.fault.raft/leader_crash");
-  await widget(page, "gallery.picture.raft/steady_state");
+  await widget(page, "gallery.fault.tour/fallacies");
+  await widget(page, "gallery.picture.tour/one_server");
   await settle(page);
   await screenshot(page, "fault_card");
+  await click(page, "gallery.go.examples");
   await click(page, "gallery.raft/steady_state");
-  await until(page, (s) => s.scenario === "raft/steady_state" && s.sheet === 0, "the run of another card");
+  await until(page, (s) => s.scenario === "raft/steady_state" && s.sheet === 0, "the run of an example");
   told(errors);
 });
 

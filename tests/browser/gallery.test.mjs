@@ -3,9 +3,9 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { look, open, ready, screenshot } from "./harness.mjs";
-import { click, idles, pause, press, settle, state, until, widget } from "./hands.mjs";
+import { click, idles, pause, settle, state, until, widget } from "./hands.mjs";
 
-const picture = (name) => `gallery.picture.raft/${name}`;
+const picture = (name) => `gallery.picture.tour/${name}`;
 const lessonSays = (page, words) =>
   page.waitForFunction((part) => document.getElementById("lesson").textContent.includes(part), words);
 
@@ -14,11 +14,9 @@ test("a stranger meets pictures of real runs, finds one by typing, takes the tou
   await until(page, (s) => s.sheet === 1 && s.playing, "the gallery");
   await widget(page, "figure.picture");
   await screenshot(page, "gallery");
-  await click(page, "gallery.map");
-  await click(page, "gallery.chapter.consensus");
-  for (const name of ["steady_state", "leader_crash", "split_votes", "lossy_network"]) await widget(page, picture(name));
-  await screenshot(page, "gallery_chapter");
-  const [left, top, right, bottom] = await widget(page, picture("leader_crash"));
+  for (const name of ["one_server", "fallacies", "partial_failure", "clocks"]) await widget(page, picture(name));
+  await screenshot(page, "gallery_cards");
+  const [left, top, right, bottom] = await widget(page, picture("fallacies"));
   assert.ok((await look(page, { x: left, y: top, width: right - left, height: bottom - top })).colours > 20);
   await page.keyboard.type("does everything wrong");
   await page.waitForFunction(() => /A network that does everything wrong/.test(document.getElementById("status").textContent));
@@ -38,7 +36,7 @@ test("a stranger meets pictures of real runs, finds one by typing, takes the tou
   await page.goto(page.url().split("?")[0]);
   await ready(page);
   await until(page, (s) => s.sheet === 1, "the gallery");
-  await widget(page, "gallery.map");
+  await widget(page, "gallery.tour");
   await screenshot(page, "gallery_again");
   await click(page, "gallery.tour");
   await lessonSays(page, "Step 2 of");
@@ -67,7 +65,6 @@ test("the search is a field of the browser: it can be selected, pasted into and 
 
 test("a path shows its chapters, and the end of a lesson names the next one on it", async (t) => {
   const { page, errors } = await open(t, { start: true, dark: false });
-  await click(page, "gallery.map");
   await click(page, "gallery.path.on_call");
   await widget(page, "gallery.course/retry_storm");
   await settle(page);
@@ -92,6 +89,18 @@ test("the list for screen readers takes the tour, and opens a sample", async (t)
   await click(page, "top.title");
   await list.getByRole("button", { name: /^Traces: / }).press("Enter");
   await until(page, (s) => s.scenario === "your_traces" && s.sheet === 0, "the sample");
+  assert.deepEqual(errors, []);
+});
+
+test("with the keyboard alone, a lesson's elements take the place of its panel", async (t) => {
+  const { page, errors } = await open(t, { start: true, dark: false });
+  await page.getByRole("link", { name: "Start here: Take the tour" }).press("Enter");
+  await lessonSays(page, "Step 1 of");
+  await page.keyboard.press("Tab");
+  await page.locator("#lesson.covering").waitFor();
+  const { x, y, width, height } = await page.locator("#lesson").boundingBox();
+  assert.deepEqual([x, y, x + width, y + height].map(Math.round), (await widget(page, "pane.lesson")).map(Math.round));
+  await screenshot(page, "lesson_by_keyboard");
   assert.deepEqual(errors, []);
 });
 
@@ -124,12 +133,8 @@ test("on a phone a tap opens a row", async (t) => {
   await widget(page, "gallery.tour");
   await until(page, (s) => s.sheet === 1, "the gallery");
   await screenshot(page, "gallery_phone");
-  await page.mouse.move(195, 600);
-  await click(page, "gallery.map");
-  for (let turns = 0; turns < 20 && (await widget(page, "gallery.chapter.consensus"))[3] > 780; turns++) await page.mouse.wheel(0, 200);
-  await click(page, "gallery.chapter.consensus");
-  const [left, top, right, bottom] = await widget(page, "gallery.raft/leader_crash");
-  await press(page, { x: (left + right) / 2, y: (top + bottom) / 2 });
+  await click(page, "gallery.go.examples");
+  await click(page, "gallery.raft/leader_crash");
   await until(page, (s) => s.scenario === "raft/leader_crash" && s.sheet === 0, "the scenario");
   assert.equal((await state(page)).notice, "");
   assert.deepEqual(errors, []);

@@ -67,19 +67,32 @@ export async function widget(page, id, timeout = 15000) {
 
 export const middle = ([left, top, right, bottom]) => ({ x: (left + right) / 2, y: (top + bottom) / 2 });
 
+const lastPresses = new WeakMap();
+// Does a press at this place once it would no longer be the second half of a double click.
+export async function singly(page, { x, y }, doPress) {
+  const last = lastPresses.get(page);
+  if (last && Math.hypot(x - last.x, y - last.y) < 8) await page.waitForTimeout(Math.max(0, last.time + 320 - Date.now()));
+  await doPress();
+  lastPresses.set(page, { x, y, time: Date.now() });
+}
 // Presses slowly enough for a frame to see the button down and up, as fingers do. `inner` is the frame that is pressed in,
 // where that isn't the page itself.
 export async function press(page, { x, y }, inner = page) {
   await page.mouse.move(x, y);
   await seen(inner);
-  await page.mouse.down();
-  await seen(inner);
+  await singly(page, { x, y }, async () => {
+    await page.mouse.down();
+    await seen(inner);
+  });
   await page.mouse.up();
   await settle(inner);
 }
 // Turns the wheel until a widget of a lesson, an incident or the home screen is in sight. Returns its place.
+// What stands on another page of the home screen is reached through that page's link.
 export async function scrollTo(page, id) {
-  const atHome = /^gallery\.(?!close|manual|search|lab|clear)/.test(id);
+  const atHome = /^gallery\.(?!close|manual|search|go\.|homework|clear)/.test(id);
+  const link = /^gallery\.(new|shop|code|file|lab|sample\.)/.test(id) ? "build" : id === "gallery.on_call" ? "on_call" : "";
+  if (link) await click(page, `gallery.go.${link}`);
   if (!atHome && !/^(lesson\.(choice|action|number|answer|slider|details|map|question|goal)|incident\.)/.test(id)) return widget(page, id);
   const area = await widget(page, atHome ? "home.scrolled" : "lesson.story");
   for (let turns = 0; turns < 40; turns++) {

@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { browser, open, ready, root, sample, screenshot, thorough } from "./harness.mjs";
-import { click, middle, press, probe, seen, settle, state, until, widget } from "./hands.mjs";
+import { click, middle, press, probe, seen, settle, singly, state, until, widget } from "./hands.mjs";
 
 const FIRST = "tour/one_server";
 const lessonOf = (name) => JSON.parse(readFileSync(join(root, "scenarios", `${name}.json`), "utf8")).lesson;
@@ -74,8 +74,10 @@ async function byTouch(t) {
   const { page, errors } = await open(t, { context, start: true });
   const devtools = await context.newCDPSession(page);
   const use = async (at) => {
-    await devtools.send("Input.dispatchTouchEvent", { type: "touchStart", touchPoints: [at] });
-    await seen(page);
+    await singly(page, at, async () => {
+      await devtools.send("Input.dispatchTouchEvent", { type: "touchStart", touchPoints: [at] });
+      await seen(page);
+    });
     await devtools.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
     await settle(page);
   };

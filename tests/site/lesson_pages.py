@@ -77,7 +77,7 @@ class LessonPages(unittest.TestCase):
                 continue
             with self.subTest(name):
                 page = self.page(name)
-                self.assertEqual(page.path in listed, "superseded_by" not in scenario["gallery"])
+                self.assertEqual(page.path in listed, "superseded_by" not in scenario.get("gallery", {}))
                 self.assertEqual(page.meta("og:title"), scenario["title"])
                 for tag in ("description", "og:description"):
                     self.assertEqual(page.meta(tag), scenario["summary"])

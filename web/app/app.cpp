@@ -10,6 +10,7 @@
 #include "web/base/words.h"
 #include "web/model/futures/future_lanes.h"
 #include "web/views/common/fault_boundary.h"
+#include "web/views/common/waiting_screen.h"
 #include "web/views/sheets/sheets.h"
 
 namespace netsplit {
@@ -171,6 +172,9 @@ void App::draw() {
     draw_sheet(context);
     return keyboard_.look_for_menus();
   }
+  // The stage would show the cause that the reader is to find.
+  if (std::any_of(session_.waiting.begin(), session_.waiting.end(), is_one_of<request::OnCall>))
+    return draw_waiting_screen(context.ui, tr("Your call is being put through \xe2\x80\xa6"));
   const bool hint = session_.tutor.first_steps().shown() && pose() == Pose::none;
   session_.screen.draw(context, panes,
                        {.now = session_.now,

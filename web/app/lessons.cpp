@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "core/lesson/moves.h"
+#include "web/model/lesson/skipped_tasks.h"
 
 namespace netsplit {
 
@@ -25,6 +26,14 @@ FirstSteps::Now Lessons::reader() const {
 
 void Lessons::learn(const request::Learn& asked) {
   using What = request::Learn::What;
+  if (const LessonGuide& guide = tutor_.lesson(); asked.what == What::go && guide.active() && !session_.options.embed &&
+                                                  asked.number == guide.steps() &&
+                                                  guide.progress().step + 1 == guide.steps()) {
+    const auto skipped = first_skipped_step(*guide.lesson(), guide.progress());
+    const std::string place = place_of_skipped(session_.run.scenario().name);
+    if (skipped || !session_.platform.kept(place).empty())
+      session_.platform.keep(place, skipped ? std::to_string(*skipped) : "");
+  }
   if (const std::string other = tutor_.destination_of(asked); !other.empty()) return go_to_other(other, asked);
   if (asked.what == What::resume) return begin_lesson_or_game();
   // The workbench takes the lesson as it is and then leaves it, so that it keeps the lesson's picture.

@@ -9,7 +9,7 @@
   const shown = new Map(); // By id: the element, and the text and the focus that both sides know.
   // What phones show for each kind, and what their keyboard has at its foot.
   const kinds = {
-    search: { type: "search", inputMode: "search", enterKeyHint: "search" },
+    search: { type: "search", inputMode: "search", enterKeyHint: "search", maxLength: 400 },
     command: { type: "text", inputMode: "text", enterKeyHint: "go", autocapitalize: "off", spellcheck: false },
     number: { type: "text", inputMode: "decimal", enterKeyHint: "done", autocomplete: "off" },
     line: { type: "text", inputMode: "text", enterKeyHint: "go", autocapitalize: "off", spellcheck: false, maxLength: 400 },

@@ -80,7 +80,7 @@
     const under = (title, items) => [make("h2", { textContent: title }), make("ul", {}, ...items)];
     list.replaceChildren(
       ...(query ? [] : [...under(tr("Design, be on call, write code, or check your files"), buttons.filter(({ chosen }) => chosen === null).map(buttonFor)),
-        ...under(tr("Paths"), buttons.filter(({ chosen }) => chosen !== null).map(buttonFor))]),
+        ...under(tr("Paths through the course"), buttons.filter(({ chosen }) => chosen !== null).map(buttonFor))]),
       ...sections.flatMap(({ title, words, links }) => under(words ? `${title}: ${words}` : title, links.map(linkTo))));
     const all = /** @type {NodeListOf<HTMLElement>} */ (section.querySelectorAll("a:not([hidden]), button"));
     if (inside !== null) ([...all].find((one) => placeOf(one) === inside) ?? all[0])?.focus();

@@ -48,6 +48,17 @@
     return element;
   }
 
+  // While the keyboard is in the elements, they take the place of the drawn panel, so that the text is seen once.
+  function coverPanel() {
+    const section = document.getElementById("lesson");
+    const place = section.contains(document.activeElement) && netsplitPage.probe("widgets")["pane.lesson"];
+    const [left, top, right, bottom] = place || [];
+    const pixels = (/** @type {number} */ length) => (place ? `${length}px` : "");
+    section.classList.toggle("covering", Boolean(place));
+    Object.assign(section.style, { left: pixels(left), top: pixels(top), width: pixels(right - left), height: pixels(bottom - top) });
+  }
+  for (const event of ["focusin", "focusout", "resize"]) addEventListener(event, () => requestAnimationFrame(coverPanel));
+
   function showLesson(/** @type {LessonElement[]} */ elements) {
     const section = document.getElementById("lesson");
     const active = /** @type {HTMLElement} */ (document.activeElement);

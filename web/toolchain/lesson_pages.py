@@ -33,11 +33,11 @@ def page(root: str, site: str, title: str, description: str, body: list[str]) ->
         "</head>", "<body>", "<main>", *body, "</main>", "</body>", "</html>", ""]).encode()
 
 
-def place_of(scenario: dict[str, Any]) -> tuple[int, int, str]:
-    """The index of its path, its order there, and its chapter."""
+def place_of(name: str, scenario: dict[str, Any]) -> tuple[int, int, str]:
+    """The index of its path, its order there, and its chapter. An example is on no path, and stands with its family."""
     places = [(PATHS.index(p["path"]), p["order"], p["chapter"])
               for p in scenario.get("gallery", {}).get("paths", []) if p["path"] in PATHS]
-    return min(places, default=(len(PATHS), 0, "More lessons"))
+    return min(places, default=(len(PATHS), 0, "Examples: " + name.partition("/")[0].replace("_", " ")))
 
 
 def inline(markdown: str) -> str:
@@ -94,7 +94,7 @@ def lesson_page(name: str, parts: list[dict[str, Any]], site: str) -> bytes:
     aims = list(dict.fromkeys(f"<li>{inline(what)}</li>" for part in parts for what in part["lesson"].get("teaches", [])))
     better = parts[0].get("gallery", {}).get("superseded_by")
     return page(root, site, title, summary, [
-        f'<p class="kicker">{escape(place_of(parts[0])[2])}</p>',
+        f'<p class="kicker">{escape(place_of(name, parts[0])[2])}</p>',
         f"<h1>{escape(title)}</h1>",
         f"<p>{escape(summary)}</p>",
         f'<p><a class="open" href="{root}{address}">Open this lesson in Netsplit</a></p>',
@@ -110,14 +110,13 @@ def lesson_page(name: str, parts: list[dict[str, Any]], site: str) -> bytes:
 def index_page(lessons: Scenarios, site: str) -> bytes:
     about = "Learn distributed systems by breaking them. Each lesson is a system that runs in your browser."
     chapters: dict[str, list[str]] = {}
-    for name in sorted(lessons, key=lambda name: (place_of(lessons[name]), name)):
+    for name in sorted(lessons, key=lambda name: (place_of(name, lessons[name]), name)):
         if "superseded_by" in lessons[name].get("gallery", {}):
             continue
         link = f'<li><a href="{quote(name)}.html">{escape(lessons[name].get("title", name))}</a></li>'
-        more = "" if name.startswith(("course/", "tour/", "on_call/")) else "More examples: "
-        chapters.setdefault(more + place_of(lessons[name])[2], []).append(link)
+        chapters.setdefault(place_of(name, lessons[name])[2], []).append(link)
     body = ["<h1>All lessons</h1>", f"<p>{about}</p>", '<p><a class="open" href="../index.html">Open Netsplit</a></p>']
-    for chapter, links in sorted(chapters.items(), key=lambda item: item[0].startswith("More examples")):
+    for chapter, links in chapters.items():
         body += [f"<h2>{escape(chapter)}</h2>", "<ul>", *links, "</ul>"]
     return page("../", site, "All lessons", about, [*body, '<p class="small"><a href="../manual/index.html">Manual</a></p>'])
 

@@ -68,7 +68,7 @@ void listing_fields(Fields& f, Listing& listing) {
       "What people type to find it, besides the words of its title and lesson.");
   f.flag("quiz", listing.quiz,
          "Whether the page offers its lesson. Without that, only an address or homework begins it.");
-  f.text("superseded_by", listing.superseded_by, 60, "The lesson that has its place on the map and in the search.");
+  f.text("superseded_by", listing.superseded_by, 60, "The lesson that has its place in the course and in the search.");
   f.flag("opens_first", listing.opens_first, "The page opens it when the address names no scenario.");
 }
 

@@ -25,7 +25,7 @@ struct Listing {
   std::vector<SearchWords> search;
   bool opens_first = false;
   bool quiz = true;           ///< Whether the page offers its lesson unasked.
-  std::string superseded_by;  ///< The lesson that has its place on the map and in the search; empty for none.
+  std::string superseded_by;  ///< The lesson that has its place in the course and the search; empty for none.
 };
 
 inline constexpr std::string_view kLearningPaths[] = {"beginning", "on_call", "interview", "tour"};

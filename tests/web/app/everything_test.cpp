@@ -8,37 +8,35 @@
 
 namespace netsplit::everything_test {
 
-TEST_CASE("every chapter can be chosen, and every scenario but a second part has a card with its picture") {
-  Desk desk({}, nullptr, {1280, 3000});
+TEST_CASE("every lesson has a card with its own diagrams, and every example that is not superseded has a row") {
+  Desk desk({}, nullptr, {1280, 5000});
   desk.app->open_start();
   desk.rest();
-  std::set<std::string> pictures;
+  std::set<std::string> pictured;
+  std::set<std::string> listed;
   const auto look = [&] {
-    for (int i = 0; i < 3000 && desk.state("resting") != "true"; ++i) desk.frame();
-    for (const auto& [id, box] : desk.widgets("gallery.picture."))
-      pictures.insert(id.substr(std::string("gallery.picture.").size()));
+    for (int i = 0; i < 10'000 && desk.state("resting") != "true"; ++i) desk.frame();
+    for (const auto& [id, box] : desk.widgets("home.diagrams.")) pictured.insert(id.substr(id.rfind('.') + 1));
+    for (const auto& [id, box] : desk.widgets("gallery.")) listed.insert(id.substr(id.find('.') + 1));
     CHECK(desk.widgets("gallery.fault.").empty());
   };
-  desk.click("gallery.map");
-  auto tiles = desk.widgets("gallery.chapter.");
-  tiles.merge(desk.widgets("gallery.path.tour"));
-  for (const auto& [id, box] : tiles) {
-    INFO(id);
-    desk.click(id);
+  for (const std::string link : {"home", "on_call", "examples"}) {
+    desk.click("gallery.go." + link);
     look();
-    desk.click("gallery.back");
   }
   for (const char* topic : {"templates", "exercises", "challenges"}) {
     desk.type(topic);
     desk.rest();
-    look();
+    for (const auto& [id, box] : desk.widgets(std::string("gallery.") + topic))
+      listed.insert(id.substr(id.find('.') + 1));
     desk.click("gallery.clear");
   }
-  std::set<std::string> names;
-  for (const EmbeddedScenario& embedded : embedded_scenarios())
-    if (first_part_of(embedded.name).empty() && listing_of(embedded.name).superseded_by.empty())
-      names.emplace(embedded.name);
-  CHECK(pictures == names);
+  for (const EmbeddedScenario& embedded : embedded_scenarios()) {
+    const std::string name(embedded.name);
+    INFO(name);
+    CHECK(pictured.contains(name) == is_in_course(name));
+    CHECK(listed.contains(name) == listing_of(name).superseded_by.empty());
+  }
 }
 
 TEST_CASE("every scenario can be drawn before its first event") {

@@ -143,7 +143,11 @@ Rect PlayerDesk::scroll_to(const std::string& id) {
     return std::any_of(prefixes.begin(), prefixes.end(), [&](const char* prefix) { return id.starts_with(prefix); });
   };
   const bool at_home = id.starts_with("gallery.") && !is_one_of({"gallery.close", "gallery.manual", "gallery.search",
-                                                                 "gallery.lab", "gallery.clear"});
+                                                                 "gallery.go.", "gallery.homework", "gallery.clear"});
+  if (!has_widget(id) &&
+      is_one_of({"gallery.new", "gallery.shop", "gallery.code", "gallery.file", "gallery.lab", "gallery.sample."}))
+    click("gallery.go.build");
+  if (!has_widget(id) && is_one_of({"gallery.on_call"})) click("gallery.go.on_call");
   if (!at_home && !is_one_of({"lesson.choice", "lesson.action", "lesson.number", "lesson.answer", "lesson.slider",
                               "lesson.details", "lesson.map", "lesson.question", "lesson.goal", "incident."}))
     return widget(id);
@@ -161,6 +165,7 @@ Rect PlayerDesk::scroll_to(const std::string& id) {
 
 void PlayerDesk::click(const std::string& id) {
   const Rect box = scroll_to(id);
+  ImGui::GetIO().MouseClickedTime[0] = -1;  // A press of its own, and not the second half of a double click.
   click(ImVec2{(box.min.x + box.max.x) / 2, (box.min.y + box.max.y) / 2});
 }
 

@@ -24,6 +24,17 @@ TEST_CASE("The player shows home, a lesson to its end and a figure without the w
   CHECK_FALSE(desk.page.needs_workbench);
 }
 
+TEST_CASE("The player shows no stage while an incident waits for the workbench", "[player]") {
+  PlayerDesk desk;
+  desk.app->open_start();
+  desk.rest();
+  desk.click("gallery.on_call");
+  desk.rest();
+  CHECK(desk.page.needs_workbench);
+  CHECK(desk.has_widget("pane.waiting"));
+  CHECK_FALSE(desk.has_widget("pane.stage"));
+}
+
 TEST_CASE("A scenario whose lesson begins in the next frame needs no workbench", "[player]") {
   PlayerDesk desk;
   desk.app->open_named("tour/one_server");

@@ -51,8 +51,7 @@ void check_stopped(const char* text, std::string_view why) {
   CHECK_FALSE(desk.app->wants_frame(desk.seconds));
   desk.click("top.title");
   CHECK(desk.state("sheet") == "1");
-  desk.click("gallery.map");
-  desk.click("gallery.chapter.consensus");
+  desk.click("gallery.go.examples");
   desk.click("gallery.raft/leader_crash");
   CHECK(desk.state("scenario") == "raft/leader_crash");
   CHECK(desk.state("stopped") == "false");

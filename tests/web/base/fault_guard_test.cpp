@@ -99,17 +99,15 @@ TEST_CASE("a sheet that fails is closed and names itself") {
 
 TEST_CASE("a card whose picture fails says so, and the others have theirs") {
   Desk desk;
-  desk.app->faults().provoke("picture/raft/leader_crash", "throws");
+  desk.app->faults().provoke("picture/tour/fallacies", "throws");
   desk.app->open_start();
   desk.rest();
-  desk.click("gallery.map");
-  desk.click("gallery.chapter.consensus");
-  for (int i = 0; i < 500 && !desk.has_widget("gallery.picture.raft/split_votes"); ++i) desk.frame();
-  CHECK(desk.has_widget("gallery.picture.raft/steady_state"));
-  CHECK(desk.has_widget("gallery.fault.raft/leader_crash"));
-  CHECK_FALSE(desk.has_widget("gallery.picture.raft/leader_crash"));
-  desk.click("gallery.raft/leader_crash");
-  CHECK(desk.state("scenario") == "raft/leader_crash");
+  for (int i = 0; i < 500 && !desk.has_widget("gallery.picture.tour/clocks"); ++i) desk.frame();
+  CHECK(desk.has_widget("gallery.picture.tour/one_server"));
+  CHECK(desk.has_widget("gallery.fault.tour/fallacies"));
+  CHECK_FALSE(desk.has_widget("gallery.picture.tour/fallacies"));
+  desk.click("gallery.tour/fallacies");
+  CHECK(desk.state("scenario") == "tour/fallacies");
 }
 
 TEST_CASE(

@@ -7,12 +7,15 @@
 #include "fonts_embedded.h"
 #include "icons.h"
 #include "web/base/text/fallback_glyphs.h"
+#include "web/base/widgets/headline_font.h"
 
 namespace netsplit {
 namespace {
 
 /// Titles need fewer glyphs than running text: no arrows, no mathematics.
 constexpr ImWchar kTitleGlyphs[] = {0x20, 0x7e, 0xa0, 0x17f, 0x2010, 0x2026, 0};
+/// Large glyphs are slow to rasterise, so only the letters are made in advance.
+constexpr ImWchar kHeadlineGlyphs[] = {' ', ' ', '.', '.', '?', '?', 'A', 'Z', 'a', 'z', 0};
 constexpr ImWchar kCodeGlyphs[] = {0x20, 0x7e, 0xa0, 0xff, 0};
 constexpr ImWchar kIconGlyphs[] = {ICON_MIN, ICON_MAX, 0};
 
@@ -98,8 +101,11 @@ void load_fonts(Theme& theme, float scale) {
   f.icon16 = add_font(fonts::icons(), 16, scale, kIconGlyphs);
   f.icon22 = add_font(fonts::icons(), 22, scale, kIconGlyphs);
   f.icon44 = add_font(fonts::icons(), 44, std::min(scale, 1.5f), kIconGlyphs);
+  add_font(fonts::inter_semibold(), 38, scale, kHeadlineGlyphs);  // Last, where headline_font finds it.
   ImGui::GetIO().FontDefault = f.regular14;
 }
+
+ImFont* headline_font() { return ImGui::GetIO().Fonts->Fonts.back(); }
 
 Theme reading_theme(Theme theme) {
   Fonts& f = theme.fonts;

@@ -45,7 +45,14 @@ std::string topic_title(std::string_view topic) {
 
 std::vector<GallerySection> find_entries(std::span<const GalleryEntry> entries, std::string_view query) {
   Findings findings = look_up(entries, query);
-  if (findings.entries.empty()) return {};
+  if (findings.entries.empty()) {
+    constexpr std::ptrdiff_t kMostWordsRespelled = 3;
+    const std::string meant =
+        std::count(query.begin(), query.end(), ' ') < kMostWordsRespelled ? respelled(entries, query) : "";
+    if (!meant.empty()) findings = look_up(entries, meant);
+    if (findings.entries.empty()) return {};
+    return {{trf("Did you mean \xe2\x80\x9c{}\xe2\x80\x9d?", meant), std::move(findings.entries)}};
+  }
   return {{findings.missing.empty() ? std::string(tr("Best matches first")) : words_for_missing(findings.missing),
            std::move(findings.entries)}};
 }

@@ -33,7 +33,7 @@ struct GalleryEntry {
 
   bool is_exercise = false;    ///< Code to write, or a challenge to win.
   bool is_example = false;     ///< Built in, but no part of the course.
-  bool is_superseded = false;  ///< Neither the map nor the search has it.
+  bool is_superseded = false;  ///< Neither the examples nor the search have it.
   bool has_words = false;      ///< `words`, and what it teaches, have been read from its text.
 
   std::optional<int> downtime = {};  ///< The reader's best in its incident, in seconds.

@@ -2,19 +2,29 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "core/text/datum.h"
 #include "web/base/words.h"
 
 namespace netsplit {
 namespace {
 
-Datum listed_section(std::span<const GalleryEntry> entries, const GallerySection& section, std::string_view words) {
+std::string count_words(std::size_t done, std::size_t all) {
+  return done == 0 ? trf("{} lessons", all) : trf("{} of {} done", done, all);
+}
+
+Datum listed_section(std::span<const GalleryEntry> entries, const GallerySection& section, std::string_view words,
+                     bool lists_remedies = false) {
   Datum links = Datum::list();
+  const auto add = [&](std::string_view name, std::string_view title, std::string_view about) {
+    links.add({}, Datum::map({{"name", name}, {"title", title}, {"words", about}}));
+  };
   for (const std::size_t i : section.entries) {
     const GalleryEntry& entry = entries[i];
-    links.add({}, Datum::map({{"name", place_to_continue(entry).scenario},
-                              {"title", entry.title},
-                              {"words", facts_told(entry) + (entry.error.empty() ? entry.summary : entry.error)}}));
+    add(entry.name, entry.title, facts_told(entry) + (entry.error.empty() ? entry.summary : entry.error));
+    if (!entry.second_part.empty() && lists_remedies)
+      add(entry.second_part, title_of(entry.second_part), tr("The remedy."));
   }
   return Datum::map({{"title", section.title}, {"words", words}, {"links", std::move(links)}});
 }
@@ -39,11 +49,14 @@ std::string_view why_words(Recommendation::Why why) {
   return tr("Next for you");
 }
 
-std::string progress_words(const MapTile& tile) {
-  if (!tile.path) return trf("{} in this browser", tile.cards);
-  if (tile.cards == 0) return trf("{} examples", tile.examples);
-  if (tile.cards == 1 && tile.done == 0) return tr("1 lesson");
-  return tile.done == 0 ? trf("{} lessons", tile.cards) : trf("{} of {} done", tile.done, tile.cards);
+std::string progress_words(const LessonList& list) {
+  return list.path ? count_words(list.done, list.cards) : trf("{} in this browser", list.cards);
+}
+
+std::string progress_words(const GallerySection& group, std::span<const GalleryEntry> entries) {
+  const auto done = std::count_if(group.entries.begin(), group.entries.end(),
+                                  [&](std::size_t i) { return entries[i].finished() || entries[i].downtime; });
+  return count_words(static_cast<std::size_t>(done), group.entries.size());
 }
 
 const char* tour_words(const std::optional<Recommendation>& next) {
@@ -53,7 +66,7 @@ const char* tour_words(const std::optional<Recommendation>& next) {
 
 std::string facts_told(const GalleryEntry& entry) {
   std::string words = entry.is_example ? tr("Example. ") : "";
-  if (entry.has_lesson())
+  if (entry.has_lesson() && !entry.is_example)
     words +=
         trf("{} minutes, {} {}. ", entry.minutes, entry.questions, entry.questions == 1 ? "question" : "questions");
   if (entry.downtime) words += trf("Your best downtime: {} s. ", *entry.downtime);
@@ -68,20 +81,23 @@ std::string gallery_json(std::span<const GalleryEntry> entries, const GalleryLis
   Datum sections = Datum::list();
   for (const GalleryOffer& offer : list.offers)
     buttons.add({}, listed_button(offer.id, offer.label, offer.tip, Datum::null()));
-  const bool whole_map = list.query.empty() && !list.path;
-  if (!whole_map)
-    for (const GallerySection& section : list.found) sections.add({}, listed_section(entries, section, {}));
-  for (const MapTile& tile : list.tiles) {
-    if (tile.is_path())
-      buttons.add({}, listed_button(tile.id, tile.title, progress_words(tile), &tile == list.path));
-    else if (whole_map)
-      for (const GallerySection& section : tile.sections)
-        sections.add({},
-                     listed_section(entries, section, &section == tile.sections.data() ? progress_words(tile) : ""));
-    if (tile.path != &tour_path() || !list.query.empty()) continue;
+  const bool lists_all = list.query.empty() && !list.path;
+  for (const LessonList& each : list.lists) {
+    if (each.path && each.path != &tour_path())
+      buttons.add({}, listed_button(each.id, each.title, progress_words(each), &each == list.path));
+    if (!each.path && lists_all) sections.add({}, listed_section(entries, each.sections.front(), progress_words(each)));
+    if (each.path != &tour_path() || !list.query.empty()) continue;
     const bool fresh = list.tour && list.tour->why == Recommendation::Why::start;
-    tour = listed_lead(entries[list.tour ? list.tour->entry : tile.sections.front().entries.front()],
-                       fmt::format("{}: {}", fresh ? tr("Start here") : progress_words(tile), tour_words(list.tour)));
+    tour = listed_lead(entries[list.tour ? list.tour->entry : each.sections.front().entries.front()],
+                       fmt::format("{}: {}", fresh ? tr("Start here") : progress_words(each), tour_words(list.tour)));
+  }
+  if (lists_all) {
+    for (const GallerySection& group : list.course)
+      sections.add({}, listed_section(entries, group, progress_words(group, entries)));
+    for (const GallerySection& group : list.examples)
+      sections.add({}, listed_section(entries, group, tr("examples"), true));
+  } else {
+    for (const GallerySection& section : list.found) sections.add({}, listed_section(entries, section, {}));
   }
   Datum lead = Datum::null();
   if (list.lead) {

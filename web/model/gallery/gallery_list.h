@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "web/model/gallery/gallery_index.h"
-#include "web/model/gallery/lesson_map.h"
+#include "web/model/gallery/lesson_lists.h"
 #include "web/model/gallery/offers.h"
 
 namespace netsplit {
@@ -14,7 +14,8 @@ namespace netsplit {
 
 std::string_view why_words(Recommendation::Why why);
 /// "12 lessons", or "3 of 12 done".
-std::string progress_words(const MapTile& tile);
+std::string progress_words(const LessonList& list);
+std::string progress_words(const GallerySection& group, std::span<const GalleryEntry> entries);
 /// What the button does that leads into the tour. `next` is nothing when all of it is done.
 const char* tour_words(const std::optional<Recommendation>& next);
 /// How long the lesson takes, and the reader's progress in it.
@@ -28,9 +29,11 @@ struct GalleryList {
   const std::optional<Recommendation>& tour;  ///< its next lesson
   const std::optional<Recommendation>& lead;
   std::span<const GalleryOffer> offers;
-  std::span<const MapTile> tiles;
-  const MapTile* path;                    ///< the path that is shown, or null
-  std::span<const GallerySection> found;  ///< by the query, or on that path. With neither, the whole map is listed.
+  std::span<const LessonList> lists;
+  std::span<const GallerySection> course;
+  std::span<const GallerySection> examples;
+  const LessonList* path;                 ///< the path that is shown, or null
+  std::span<const GallerySection> found;  ///< by the query, or on that path. With neither, everything is listed.
 };
 std::string gallery_json(std::span<const GalleryEntry> entries, const GalleryList& list);
 

@@ -6,7 +6,7 @@
 
 namespace netsplit {
 
-/// A button of the gallery's first screen that leads to something other than a lesson.
+/// A button of the home screen that leads to something other than a lesson.
 struct GalleryOffer {
   std::string id;  ///< "new", "shop", "code", "file", "sample.traces", "homework" or "lab"
   const char* icon = nullptr;

@@ -14,7 +14,7 @@ namespace netsplit {
 namespace {
 
 constexpr LearningPath kPaths[] = {
-    {kLearningPaths[0], later("The map"), later("All lessons, in the order of a course.")},
+    {kLearningPaths[0], later("The course"), later("All lessons, in the order of a course.")},
     {kLearningPaths[1], later("For people on call"), later("What takes systems down, and what brings them back.")},
     {kLearningPaths[2], later("Interview questions"), later("Common questions, each answered by a run.")},
     {kLearningPaths[3], later("The tour"), later("The main ideas of distributed systems, in about an hour.")},
@@ -23,15 +23,14 @@ static_assert(std::size(kPaths) == std::size(kLearningPaths));
 
 /// The lesson that follows the last part of a lesson, whose file names `own`.
 std::string_view lesson_after(const LearningPath* path, std::string_view part, std::string_view own) {
-  std::string_view next = path ? next_on(*path, part) : std::string_view();
-  if (next.empty() && !(first_part_of(part).empty() && first_part_of(own).empty())) next = next_on(map_path(), part);
+  const std::string_view next = path ? next_on(*path, part) : std::string_view();
   return next.empty() ? own : next;
 }
 
 }  // namespace
 
 std::span<const LearningPath> learning_paths() { return kPaths; }
-const LearningPath& map_path() { return kPaths[0]; }
+const LearningPath& course_path() { return kPaths[0]; }
 const LearningPath& tour_path() { return kPaths[3]; }
 
 const LearningPath* find_path(std::string_view id) {
@@ -44,8 +43,7 @@ std::vector<PathChapter> chapters_of(const LearningPath& path) {
   std::vector<std::pair<const Listing::PathPosition*, std::string_view>> lessons;
   for (const ListedScenario& scenario : builtin_listings())
     for (const Listing::PathPosition& position : scenario.listing.paths)
-      if (position.path == path.id && first_part_of(scenario.name).empty())
-        lessons.emplace_back(&position, scenario.name);
+      if (position.path == path.id) lessons.emplace_back(&position, scenario.name);
   sort_stably(lessons, [](const auto& a, const auto& b) { return a.first->order < b.first->order; });
   std::vector<PathChapter> chapters;
   for (const auto& [position, name] : lessons) {
@@ -64,15 +62,9 @@ std::vector<std::string_view> lessons_of(const LearningPath& path) {
 }
 
 std::string_view next_on(const LearningPath& path, std::string_view lesson) {
-  std::vector<std::string_view> all = lessons_of(path);
-  // On the map, the course and the examples are two sequences.
-  if (&path == &map_path())
-    std::erase_if(all, [&](std::string_view other) { return is_in_course(other) != is_in_course(lesson); });
-  const std::string_view first = first_part_of(lesson);
-  const auto found = std::find(all.begin(), all.end(), first.empty() ? lesson : first);
-  if (found == all.end()) return {};
-  const auto next = std::find_if(found + 1, all.end(), [](std::string_view other) { return listing_of(other).quiz; });
-  return next == all.end() ? std::string_view() : *next;
+  const std::vector<std::string_view> all = lessons_of(path);
+  const auto found = std::find(all.begin(), all.end(), lesson);
+  return all.end() - found < 2 ? std::string_view() : found[1];
 }
 
 void lead_along(const LearningPath* path, Scenario& scenario) {
@@ -107,7 +99,7 @@ std::optional<Recommendation> recommend_on(const LearningPath& path, std::span<c
   bool begun = false;
   for (const std::string_view name : lessons_of(path)) {
     const auto entry = find_entry(entries, name);
-    if (!entry || (&path == &map_path() && !is_in_course(name))) continue;
+    if (!entry) continue;
     if (entries[*entry].begun()) return Recommendation{Why::go_on, *entry};
     begun = begun || entries[*entry].finished();
     if (!first && entries[*entry].has_lesson() && !entries[*entry].finished()) first = entry;

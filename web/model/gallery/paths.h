@@ -13,7 +13,7 @@ namespace netsplit {
 /// The lessons of a path under one heading.
 struct PathChapter {
   std::string_view title;                 ///< in English, for tr()
-  std::vector<std::string_view> lessons;  ///< names of built-in scenarios, without second parts
+  std::vector<std::string_view> lessons;  ///< names of built-in scenarios
   std::int64_t order = 0;                 ///< of its first lesson
 };
 
@@ -24,8 +24,8 @@ struct LearningPath {
   const char* summary;
 };
 std::span<const LearningPath> learning_paths();
-/// The path that has every lesson, and every example that is not superseded. Its chapters are the map.
-const LearningPath& map_path();
+/// The path that has every lesson of the course. No path has an example.
+const LearningPath& course_path();
 const LearningPath& tour_path();
 /// The key under which the id of the followed path is stored.
 inline constexpr const char* kPathPlace = "path";
@@ -33,10 +33,10 @@ inline constexpr const char* kPathPlace = "path";
 const LearningPath* find_path(std::string_view id);
 std::vector<PathChapter> chapters_of(const LearningPath& path);
 std::vector<std::string_view> lessons_of(const LearningPath& path);
-/// The lesson after this one, given by either part; empty for the last lesson, and for one that is not on the path.
+/// The lesson after this one; empty for the last lesson, and for one that is not on the path.
 std::string_view next_on(const LearningPath& path, std::string_view lesson);
 /// Sets the lesson's `next`: its second part, or else its successor on the path, if it has one there. Otherwise it keeps its
-/// own, but the map decides what follows a second part, and no lesson leads into the middle of another. `path` may be null.
+/// own. `path` may be null.
 void lead_along(const LearningPath* path, Scenario& scenario);
 /// The title of a built-in scenario; the name itself when there is no such scenario.
 std::string title_of(std::string_view scenario);

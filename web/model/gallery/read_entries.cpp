@@ -11,7 +11,7 @@
 #include "core/scenario/teaching/listing.h"
 #include "web/base/format.h"
 #include "web/base/markdown.h"
-#include "web/model/gallery/lesson_map.h"
+#include "web/model/gallery/lesson_lists.h"
 
 namespace netsplit {
 namespace {
@@ -85,7 +85,7 @@ std::vector<GalleryEntry> built_in_entries(const std::function<bool(std::string_
     entries.push_back(entry_of_part(first));
     if (second) join_parts(entries.back(), entry_of_part(*second));
   }
-  arrange_by_map(entries);
+  arrange_by_course(entries);
   return entries;
 }
 

@@ -8,7 +8,7 @@
 
 namespace netsplit {
 
-/// In the order of the map, from the index alone: without the reader's progress and the lessons' words. A lesson that the page does
+/// In the order of the course, from the index alone: without the reader's progress and the lessons' words. A lesson that the page does
 /// not offer by itself counts as one only if the reader has begun one of its parts.
 std::vector<GalleryEntry> built_in_entries(const std::function<bool(std::string_view scenario)>& is_begun);
 /// Adds what the lesson teaches, and its text, for the search. REQUIRES: the entry is built in, and has_all_scenario_texts().

@@ -5,6 +5,7 @@
 
 #include "core/base/sort_stably.h"
 #include "core/scenario/teaching/listing.h"
+#include "core/text/plain_text.h"
 #include "core/text/words.h"
 #include "web/base/own_scenarios.h"
 #include "web/base/words.h"
@@ -30,6 +31,15 @@ constexpr std::size_t kShortestPrefix = 3;
 
 constexpr std::size_t kLeastWordsOfQuestion = 3;  ///< Small words aside.
 constexpr int kBestAnswer = 9000;
+
+/// The query with common abbreviations written out, as the lessons have them.
+std::string written_out(std::string query) {
+  constexpr std::pair<std::string_view, std::string_view> kAbbreviations[] = {
+      {" k8s ", " kubernetes "}, {" o11y ", " observability "}, {" pg ", " postgres "}, {" lb ", " load balancer "}};
+  for (const auto& [brief, whole] : kAbbreviations)
+    if (const std::size_t at = query.find(brief); at != std::string::npos) query.replace(at, brief.size(), whole);
+  return query;
+}
 
 /// The word without its inflectional ending.
 std::string_view stem(std::string_view word) {
@@ -113,8 +123,23 @@ std::string words_for_missing(std::string_view missing) {
   return trf("No lesson on {} yet. The closest ones:", missing);
 }
 
+std::string respelled(std::span<const GalleryEntry> entries, std::string_view query) {
+  std::string known;
+  for (const GalleryEntry& entry : entries)
+    if (!entry.is_superseded) known += plain_words(entry.title + ' ' + entry.name + ' ' + entry.keywords);
+  const std::vector<std::string_view> vocabulary = words_in(known);
+  const std::string plain = plain_words(query);
+  std::string result;
+  for (const std::string_view word : words_in(plain)) {
+    const bool is_known = is_small_word(word) || !look_up(entries, word).entries.empty();
+    const std::string_view meant = is_known ? word : nearest_name(word, vocabulary);
+    result.append(result.empty() ? "" : " ").append(meant.empty() ? word : meant);
+  }
+  return ' ' + result + ' ' == plain ? std::string() : result;
+}
+
 Findings look_up(std::span<const GalleryEntry> entries, std::string_view asked) {
-  const std::string query = plain_words(asked);
+  const std::string query = written_out(plain_words(asked));
   const std::vector<std::string> words = asked_words(query);
   std::vector<std::pair<int, std::size_t>> ranks;
   for (std::size_t i = 0; i < entries.size(); ++i) ranks.emplace_back(0, i);

@@ -17,6 +17,8 @@ struct Findings {
 /// and what it teaches, in its text. Case, punctuation, endings and small words are ignored, and the last word may be
 /// incomplete. A whole question is ranked by question_fit.h instead.
 Findings look_up(std::span<const GalleryEntry> entries, std::string_view query);
+/// The query with each word that finds nothing replaced by a similar one of the titles and terms. Empty if that changes nothing.
+std::string respelled(std::span<const GalleryEntry> entries, std::string_view query);
 /// The heading above lessons that are only close to the subject.
 std::string words_for_missing(std::string_view missing);
 

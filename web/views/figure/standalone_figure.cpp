@@ -9,10 +9,13 @@
 
 namespace netsplit {
 
-StandaloneFigure::StandaloneFigure(Platform& platform, std::string_view scenario, bool plays)
+StandaloneFigure::StandaloneFigure(Platform& platform, std::string_view scenario, bool plays,
+                                   void (*adapt)(const Scenario&, LiveFigure&))
     : notifier_(platform, frames_) {
   const auto loaded = std::get<Scenario>(load_builtin(scenario));
-  player_.emplace(loaded, figure_of(loaded).value(), run_, [this](Scenario run) { run_.open(std::move(run), {}); });
+  LiveFigure figure = figure_of(loaded).value();
+  if (adapt) adapt(loaded, figure);
+  player_.emplace(loaded, std::move(figure), run_, [this](Scenario run) { run_.open(std::move(run), {}); });
   player_->begin({lesson::first_positions(player_->figure()), {}}, plays);
 }
 
@@ -58,20 +61,8 @@ std::optional<DiagramInput> StandaloneFigure::draw_stage(const Ui& ui, Rect rect
 void StandaloneFigure::draw(const Ui& ui, Rect rect) {
   run_.advance(ImGui::GetTime());
   if (player_->advance(ImGui::GetTime())) notifier_.say(player_->numbers_in_words());
-  std::vector<Request> requests;
-  draw_figure(ui, *player_,
-              {.rect = rect,
-               .draw_picture = [&](Rect picture) { return draw_stage(ui, picture); },
-               .node_position = [&](const std::string& node) { return stage_.node_position(run_.world().find(node)); }},
-              requests);
-  for (const Request& request : requests) {
-    const auto& asked = std::get<request::UseFigure>(request);
-    using What = request::UseFigure::What;
-    if (asked.what == What::play) player_->set_playing(!player_->playing());
-    if (asked.what == What::set) player_->set(asked.control, asked.position);
-    if (asked.what == What::tap) player_->tap(asked.node);
-    if (asked.what == What::seek) player_->seek(asked.at);
-  }
+  ui.log.add("figure.picture", rect.min, rect.max);
+  if (const auto input = draw_stage(ui, rect); input && input->tapped != kNobody) player_->tap(input->tapped);
 }
 
 void StandaloneFigure::draw_still(const Ui& ui, Rect rect, float share) {

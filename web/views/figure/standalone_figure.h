@@ -16,8 +16,11 @@ inline constexpr std::string_view kHomeFigure = "tour/consensus";
 class StandaloneFigure {
  public:
   /// REQUIRES: the scenario has a figure, and the program has its text and its families.
-  StandaloneFigure(Platform& platform, std::string_view scenario, bool plays);
+  /// `adapt` may change the figure before it begins.
+  StandaloneFigure(Platform& platform, std::string_view scenario, bool plays,
+                   void (*adapt)(const Scenario&, LiveFigure&) = nullptr);
 
+  /// The picture alone, which takes taps on its nodes.
   void draw(const Ui& ui, Rect rect);
   /// The caption, and what the last frame showed.
   std::string in_words() const;

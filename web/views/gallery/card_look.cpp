@@ -20,12 +20,6 @@ float draw_lines(ImFont* font, ImVec2 at, ImVec2 size, ImU32 ink, std::string_vi
   return step * static_cast<float>(shown);
 }
 
-void draw_bar(const PanelContext& context, ImVec2 at, float width, float share, ImU32 ink) {
-  ImDrawList& out = *ImGui::GetWindowDrawList();
-  out.AddRectFilled(at, {at.x + width, at.y + 3}, context.colours().pressed);
-  if (share > 0) out.AddRectFilled(at, {at.x + width * share, at.y + 3}, ink);
-}
-
 void draw_waiting(const PanelContext& context, ImVec2 min, ImVec2 max) {
   const ImVec2 middle{(min.x + max.x) / 2, (min.y + max.y) / 2};
   for (const float x : {-22.0f, 0.0f, 22.0f})
@@ -36,6 +30,16 @@ void go_on_below(ImVec2 at) {
   ImGui::SetCursorScreenPos(at);
   ImGui::Dummy({0, 0});
   ImGui::SetCursorScreenPos(at);
+}
+
+const ButtonLook& ButtonFlow::place(const ButtonLook& look) {
+  constexpr float kBetween = 8;
+  const float width = button_width(ui_, look);
+  if (next_.x > left_ && next_.x + width > left_ + width_)
+    next_ = {left_, next_.y + button_height(ui_, look) + kBetween};
+  ImGui::SetCursorScreenPos(next_);
+  next_.x += width + kBetween;
+  return look;
 }
 
 }  // namespace netsplit::card_look

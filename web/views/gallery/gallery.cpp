@@ -6,6 +6,7 @@
 
 #include "core/scenario/built_in/built_in.h"
 #include "imgui_internal.h"
+#include "web/base/own_scenarios.h"
 #include "web/base/words.h"
 #include "web/model/gallery/find_entry.h"
 #include "web/model/gallery/gallery_list.h"
@@ -13,7 +14,7 @@
 namespace netsplit {
 namespace {
 
-constexpr std::size_t kLongestQuery = 60;
+constexpr std::size_t kLongestQuery = 400;  ///< as in web/page/fields.js
 
 /// In the gallery, Space types a space and must not activate the focused item.
 void leave_space_to_typing() {
@@ -30,8 +31,8 @@ void Gallery::open(Kept kept, Keep keep) {
   stale_ = true;
   scroll_to_ = 0.0f;
   query_.clear();
-  tile_ = nullptr;
-  point_at_first_ = pointed_ = on_map_ = keeps_scroll_ = false;
+  shown_ = {};
+  point_at_first_ = pointed_ = seeks_course_ = keeps_scroll_ = false;
   told_.clear();
   pointed_at_.clear();
   pressed_.clear();
@@ -40,13 +41,13 @@ void Gallery::open(Kept kept, Keep keep) {
 bool Gallery::is_search_incomplete() const { return !query_.empty() && !has_all_scenario_texts(); }
 
 void Gallery::find() {
-  const MapTile* path = query_.empty() && tile_ && tile_->is_path() ? tile_ : nullptr;
+  const LessonList* path = query_.empty() && shown_.list && shown_.list->path ? shown_.list : nullptr;
   found_.clear();
   lead_.reset();
   if (!query_.empty()) {
     found_ = find_entries(entries_, query_);
   } else {
-    if (tile_) found_ = tile_->sections;
+    if (shown_.list) found_ = shown_.list->sections;
     lead_ = path ? recommend_on(*path->path, entries_) : recommend(entries_, last_lesson_, followed_);
   }
   if (is_search_incomplete()) {
@@ -54,22 +55,22 @@ void Gallery::find() {
     found_.front().title = tr("Still searching the text of the lessons \xe2\x80\xa6");
     return;  // The list would announce how many were found.
   }
-  list_ = gallery_json(entries_, {query_, tour_, lead_, offers_, tiles_, path, found_});
+  list_ = gallery_json(entries_, {query_, tour_, lead_, offers_, lists_, groups_, examples_, path, found_});
 }
 
 void Gallery::find_typed(std::string typed) {
   if (typed == query_) return;
   refresh();
   query_ = std::move(typed);
-  tile_ = nullptr;
+  shown_.list = nullptr;
   find();
   scroll_to_ = 0.0f;
   point_at_first_ = true;
 }
 
-void Gallery::choose(const MapTile* tile) {
-  scroll_to_ = tile_ && !tile ? map_scroll_ : 0.0f;
-  tile_ = tile;
+void Gallery::choose(Destination destination) {
+  scroll_to_ = shown_.list && !destination.list && destination.page == Page::course ? home_scroll_ : 0.0f;
+  shown_ = destination;
   query_.clear();
   find();
 }
@@ -79,9 +80,9 @@ void Gallery::follow(const LearningPath& path) {
   followed_ = &path;
 }
 
-const MapTile* Gallery::tile_called(std::string_view id) const {
-  for (const MapTile& tile : tiles_)
-    if (tile.id == id) return &tile;
+const LessonList* Gallery::list_called(std::string_view id) const {
+  for (const LessonList& list : lists_)
+    if (list.id == id) return &list;
   return nullptr;
 }
 
@@ -92,25 +93,33 @@ void Gallery::follow_list(std::string_view what) {
   if (!what.starts_with(kPress)) return;
   pressed_ = what.substr(kPress.size());
   if (pressed_ == "tour") follow(tour_path());
-  const MapTile* tile = tile_called(pressed_);
-  if (!tile) return;
-  if (tile->path) follow(*tile->path);
-  choose(tile == tile_ ? nullptr : tile);
+  const LessonList* list = list_called(pressed_);
+  if (!list) return;
+  if (list->path) follow(*list->path);
+  choose({Page::course, list == shown_.list ? nullptr : list});
 }
 
-/// The list has the whole map at once, so the picture turns to the chapter of the link that has the focus.
+/// The list has everything at once, so the picture turns to the page of the item that has the focus.
 void Gallery::point_from_list(std::string_view id) {
-  const auto entry = find_entry(entries_, id);
+  const auto index = find_entry(entries_, id);
+  const GalleryEntry* entry = index ? &entries_[*index] : nullptr;
   told_by_list_ = true;
   keeps_scroll_ = false;
-  pointed_at_ = entry ? std::string_view(entries_[*entry].name) : id;
-  if (!query_.empty() || (tile_ && tile_->is_path())) return;
-  tile_ = nullptr;
-  on_map_ = tile_called(id) != nullptr;
-  for (const MapTile& tile : tiles_)
-    for (const GallerySection& section : tile.sections)
-      if (entry && !tile.is_path() && std::count(section.entries.begin(), section.entries.end(), *entry) > 0)
-        tile_ = &tile;
+  pointed_at_ = id;
+  if (id == "homework" || (entry && (!query_.empty() || (shown_.list && shown_.list->path)))) return;
+  if (id.starts_with("path.") && shown_.list && shown_.list->path) pointed_at_ = "back";
+  if (!query_.empty() || pointed_at_ == "back" || (id == "lead" && shown_.list && shown_.list->path)) return;
+  const bool is_offer =
+      std::any_of(offers_.begin(), offers_.end(), [&](const GalleryOffer& offer) { return offer.id == id; });
+  shown_ = {};
+  if (id == "on_call" || (entry && entry->topic == "on_call"))
+    shown_.page = Page::on_call;
+  else if (entry && entry->is_example)
+    shown_.page = Page::examples;
+  else if (entry && entry->topic == kOwnTopic)
+    shown_.list = list_called("own");
+  else if (is_offer && id != "article")
+    shown_.page = Page::build;
   scroll_to_.reset();
   find();
 }
@@ -150,14 +159,13 @@ void Gallery::draw(const PanelContext& context, bool reduced_motion, bool& open)
   figure_moves_ = false;
   leave_space_to_typing();
   if (!begin_screen(context.ui, "gallery", 1160)) return;
-  open = !draw_masthead(context) && !ImGui::IsKeyPressed(ImGuiKey_Escape, false);
-  if (!open) ImGui::CloseCurrentPopup();
   if (!ImGui::IsWindowAppearing()) read_typing();
   wishes_.clear();
   pointed_ = false;
   here_.clear();
   focused_.clear();
-  draw_head(context);
+  open = !draw_head(context) && !ImGui::IsKeyPressed(ImGuiKey_Escape, false);
+  if (!open) ImGui::CloseCurrentPopup();
   ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, ImVec2(0, 0));
   // The scroll bar gets its own space beside the cards.
   const float width = ImGui::GetContentRegionAvail().x + ImGui::GetStyle().ScrollbarSize + 4;
@@ -165,7 +173,7 @@ void Gallery::draw(const PanelContext& context, bool reduced_motion, bool& open)
   ImGui::PopStyleVar();
   room_ = width - ImGui::GetStyle().ScrollbarSize - 4;
   scroll_ = scroll_to_.value_or(ImGui::GetScrollY());
-  if (!tile_ && !scroll_to_) map_scroll_ = scroll_;
+  if (!shown_.list && !scroll_to_) home_scroll_ = scroll_;
   if (std::exchange(scroll_to_, std::nullopt)) {
     ImGui::SetScrollY(scroll_);
     if (scroll_ > 0) context.ask(request::Work{});  // It takes effect in the next frame.
@@ -180,25 +188,27 @@ void Gallery::draw(const PanelContext& context, bool reduced_motion, bool& open)
     if (offer.id == pressed_)
       for (const Request& request : offer.requests) context.ask(Request(request));
   pressed_.clear();
-  if (const auto tile = std::exchange(chosen_, std::nullopt)) {
-    // The item that has the keyboard's focus is about to disappear.
-    if (pointed_ && tile_ && !*tile) pointed_at_ = tile_->id;
-    point_at_first_ = pointed_ && (*tile || !tile_);
-    if (*tile && (*tile)->path) follow(*(*tile)->path);
-    choose(*tile);
+  if (const auto chosen = std::exchange(chosen_, std::nullopt)) {
+    // The item that has the keyboard's focus may be about to disappear.
+    if (pointed_ && focused_ == "back" && shown_.list) pointed_at_ = shown_.list->id;
+    point_at_first_ = pointed_ && pointed_at_.empty();
+    if (chosen->list && chosen->list->path) follow(*chosen->list->path);
+    choose(*chosen);
     context.ask(request::Work{});
   }
-  make_pictures(context.faults);
+  // The first frame has only the figure to wait for.
+  making_ = !wishes_.empty();
+  if (std::exchange(was_drawn_, true)) make_pictures(context.faults);
 }
 
 void Gallery::draw_content(const PanelContext& context, bool reduced_motion) {
-  if (!query_.empty() && found_.empty()) return draw_nothing(context);
-  if (query_.empty() && !tile_) return on_map_ ? draw_map(context) : draw_home(context, reduced_motion);
-  if (tile_) draw_tile_head(context);
-  if (tile_ && tile_->is_path() && lead_) draw_lead(context, *lead_);
-  for (const GallerySection& section : found_) {
-    if (!tile_ || (found_.size() > 1 && section.title != tile_->title)) draw_heading(context, section.title);
-    draw_cards(context, section.entries, false);
+  if (!query_.empty()) return found_.empty() ? draw_nothing(context) : draw_found(context);
+  if (shown_.list) return draw_list(context);
+  switch (shown_.page) {
+    case Page::course: return draw_home(context, reduced_motion);
+    case Page::on_call: return draw_outages(context);
+    case Page::examples: return draw_examples(context);
+    case Page::build: return draw_build(context);
   }
 }
 
@@ -211,10 +221,10 @@ void Gallery::begin_lesson(const PanelContext& context, const GalleryEntry& entr
       {}});
 }
 
-/// Records the focused item for news(). If requested, moves the focus to the item named `id`, or to the first lesson or what stands for it.
+/// Records the focused item for news(). If requested, moves the focus to the item named `id`, or to the first one of the page.
 void Gallery::here(const GalleryEntry* entry, std::string_view words, std::string_view id) {
   const bool listed = !id.empty() && id == pointed_at_;
-  const bool first = point_at_first_ && (entry || id == "tour" || id == "all");
+  const bool first = point_at_first_ && !id.starts_with("go.") && id != "homework" && id != "back";
   if (first || listed) point_keyboard_here();
   if (listed && !keeps_scroll_) ImGui::SetScrollHereY();
   if (first) point_at_first_ = false;

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "web/model/gallery/lesson_map.h"
+#include "web/model/gallery/lesson_lists.h"
 #include "web/model/gallery/offers.h"
 #include "web/views/common/panel.h"
 #include "web/views/figure/standalone_figure.h"
@@ -14,8 +14,10 @@
 
 namespace netsplit {
 
-/// The home screen: a live figure, five doors and the course. Behind it are the search, and the map with all examples and paths. Lies
-/// over everything as a sheet. Its pictures are real runs, made a few milliseconds a frame while they are looked at.
+class CardPicture;
+
+/// The home screen: one sentence, a live figure and the course. Its other pages have the outages, the examples, what can be built, a
+/// path, and what a search has found. Lies over everything as a sheet. Its pictures are real runs, made a few milliseconds a frame.
 /// A player fetches the scenarios of those in sight, and asks for the workbench to search, or to run a family that it lacks.
 class Gallery {
  public:
@@ -38,7 +40,7 @@ class Gallery {
   /// Handles an action in that list. The focus has moved: "point.raft/leader_crash", "point.tour", "point.path.on_call". A button
   /// was pressed: "press.sample.traces", "press.path.on_call". Or the tour is taken: "press.tour".
   void follow_list(std::string_view what);
-  /// The query, tile, path, scroll position and focus, and the figure's moves and moment. Only for go_to() of the same release.
+  /// The query, page, path, scroll position and focus, and the figure's moves and moment. Only for go_to() of the same release.
   std::string place() const;
   /// REQUIRES: `open` was called, which would otherwise undo this.
   void go_to(std::string_view place);
@@ -53,12 +55,21 @@ class Gallery {
   }
 
  private:
+  enum class Page : std::uint8_t { course, on_call, examples, build };
+  /// What is shown when nothing is searched for.
+  struct Destination {
+    Page page = Page::course;
+    const LessonList* list = nullptr;  ///< It takes the page's place.
+  };
   /// The run that a picture shows, or a sentence on why it failed.
   struct Picture {
-    std::unique_ptr<Miniature> run;
+    std::shared_ptr<CardPicture> diagrams;
+    std::unique_ptr<Miniature> nodes;  ///< Of an own scenario that has no diagrams.
     std::string fault;
     bool needs_workbench = false;  ///< This player cannot load its scenario.
-    bool ready() const { return run && run->ready(); }
+    bool ready() const;
+    /// Does one slice of work. False when there is no more to do.
+    bool advance();
   };
   /// A picture that was asked for in this frame.
   struct Wish {
@@ -72,11 +83,10 @@ class Gallery {
   bool is_search_incomplete() const;
   void find();
   void find_typed(std::string typed);
-  /// Shows the cards of this tile, or the first screen for null.
-  void choose(const MapTile* tile);
+  void choose(Destination destination);
   void follow(const LearningPath& path);
   void point_from_list(std::string_view id);
-  const MapTile* tile_called(std::string_view id) const;
+  const LessonList* list_called(std::string_view id) const;
   void read_typing();
   void draw_content(const PanelContext& context, bool reduced_motion);
   void begin_lesson(const PanelContext& context, const GalleryEntry& entry);
@@ -91,33 +101,39 @@ class Gallery {
   PartProgress progress_in(const std::string& scenario) const;
   // gallery_head.cpp
   /// Returns true if the reader leaves for the open run.
-  static bool draw_masthead(const PanelContext& context);
-  void draw_head(const PanelContext& context);
+  bool draw_head(const PanelContext& context);
+  /// Returns their right edge.
+  float draw_links(const PanelContext& context, ImVec2 at, float room);
   void draw_query(const PanelContext& context, float width);
-  void draw_nothing(const PanelContext& context);
   // gallery_home.cpp
   void draw_home(const PanelContext& context, bool reduced_motion);
-  void draw_home_figure(const PanelContext& context, bool reduced_motion);
+  /// Returns its lower edge.
+  float draw_invitation(const PanelContext& context, ImVec2 at, float width);
+  void draw_home_figure(const PanelContext& context, Rect rect, bool reduced_motion);
   void list_home_buttons(const PanelContext& context);
   void draw_own(const PanelContext& context);
-  void draw_course(const PanelContext& context);
-  // gallery_doors.cpp
-  void draw_doors(const PanelContext& context);
-  void draw_tour(const PanelContext& context, Rect rect);
-  void draw_files(const PanelContext& context, Rect rect);
+  void draw_paths(const PanelContext& context);
+  // gallery_build.cpp
+  void draw_build(const PanelContext& context);
   ButtonLook look_of(std::string_view offer) const;
-  void draw_offer(const PanelContext& context, std::string_view id, ImVec2 at, const ButtonLook& look);
-  // gallery_map.cpp
-  void draw_map(const PanelContext& context);
-  void draw_tile(const PanelContext& context, const MapTile& tile, ImVec2 min, ImVec2 size);
-  void draw_tile_head(const PanelContext& context);
+  void draw_offer(const PanelContext& context, std::string_view id, const ButtonLook& look);
+  // gallery_lists.cpp
+  void draw_outages(const PanelContext& context);
+  void draw_list(const PanelContext& context);
   void draw_manage(const PanelContext& context, ImVec2 right);
+  void draw_found(const PanelContext& context);
+  void draw_nothing(const PanelContext& context);
+  // gallery_examples.cpp
+  void draw_examples(const PanelContext& context);
+  void draw_rows(const PanelContext& context, std::span<const std::size_t> entries);
+  void draw_row(const PanelContext& context, const GalleryEntry& entry, Rect rect);
   // gallery_cards.cpp
   void draw_lead(const PanelContext& context, const Recommendation& lead);
-  void draw_heading(const PanelContext& context, std::string_view title) const;
-  void draw_cards(const PanelContext& context, std::span<const std::size_t> entries, bool rows);
+  /// `note` stands at its right end.
+  void draw_heading(const PanelContext& context, std::string_view title, std::string_view note = {}) const;
+  void draw_page_title(const PanelContext& context, std::string_view title, std::string_view about) const;
+  void draw_cards(const PanelContext& context, std::span<const std::size_t> entries);
   void draw_card(const PanelContext& context, const GalleryEntry& entry, ImVec2 size, bool row);
-  void draw_progress(const PanelContext& context) const;
   // gallery_pictures.cpp
   void wish(const GalleryEntry& entry, ImVec2 min, ImVec2 max);
   void draw_pictures(const PanelContext& context, bool reduced_motion);
@@ -132,8 +148,8 @@ class Gallery {
   std::string figure_place_;  ///< Where the figure begins when it is first drawn.
   bool figure_moves_ = false;
   double figure_words_due_ = 0;
-  bool on_map_ = false;
-  std::vector<GallerySection> groups_;
+  std::vector<GallerySection> groups_;  ///< as course_groups
+  std::vector<GallerySection> examples_;
   Kept kept_;
   Keep keep_;
   bool keeps_own_ = false;  ///< the platform stores the reader's own scenarios
@@ -144,9 +160,9 @@ class Gallery {
   std::string last_lesson_;
   std::string query_;
   std::vector<GalleryOffer> offers_;
-  std::vector<MapTile> tiles_;
-  const MapTile* tile_ = nullptr;           ///< the one whose cards are shown
-  std::optional<const MapTile*> chosen_;    ///< chosen in this frame, and shown from the next one on
+  std::vector<LessonList> lists_;
+  Destination shown_;
+  std::optional<Destination> chosen_;       ///< chosen in this frame, and shown from the next one on
   const LearningPath* followed_ = nullptr;  ///< of this visit, or of an earlier one
   std::string list_ = "null";               ///< That until the scenarios have been read.
   std::string pointed_at_;                  ///< the item to which the focus is to move
@@ -161,8 +177,10 @@ class Gallery {
   bool playing_ = false;
   std::optional<float> scroll_to_;
   float scroll_ = 0;
-  bool keeps_scroll_ = false;    ///< Moving the focus to `pointed_at_` must not scroll.
-  float map_scroll_ = 0;         ///< of the first screen, when it was left
+  bool keeps_scroll_ = false;  ///< Moving the focus to `pointed_at_` must not scroll.
+  float home_scroll_ = 0;      ///< of the first screen, when it was left for a list
+  bool seeks_course_ = false;  ///< The first screen is to scroll to the course.
+  bool was_drawn_ = false;
   bool point_at_first_ = false;  ///< the focus is to move to the first item
   bool told_by_list_ = false;    ///< a screen reader has announced `pointed_at_` already
   bool pointed_ = false;         ///< an item has the focus

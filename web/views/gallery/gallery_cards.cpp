@@ -1,12 +1,9 @@
 // Draws a card for each lesson, and the lesson to go on with.
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <cmath>
 
 #include "core/scenario/teaching/listing.h"
 #include "icons.h"
-#include "web/base/own_scenarios.h"
 #include "web/base/words.h"
 #include "web/model/gallery/gallery_list.h"
 #include "web/views/gallery/card_look.h"
@@ -15,34 +12,17 @@
 namespace netsplit {
 namespace {
 
-constexpr float kLeastCard = 240;
-constexpr float kLeastRow = 320;
-constexpr float kRowHeight = 120;
-constexpr float kRowPicture = 104;
-constexpr float kWordsHeight = 142;  ///< of a card, below its picture
-constexpr float kSmallLine = 18;     ///< line height of the size 12 font
+constexpr float kLeastCard = 220;
+constexpr float kRowHeight = 96;
+constexpr float kRowPicture = 160;
+constexpr float kWordsHeight = 80;  ///< of a card, below its picture
 
-/// An icon and a word; returns where the next one goes.
-float mark(const PanelContext& context, ImVec2 at, ImU32 ink, const char* icon, std::string_view text) {
-  ImDrawList& out = *ImGui::GetWindowDrawList();
-  draw_icon(out, context.fonts().icon16, {at.x + 7, at.y + 9}, ink, icon);
-  draw_text(out, context.fonts().regular12, {at.x + 19, at.y + 1}, ink, text);
-  return at.x + 19 + text_width(context.fonts().regular12, text) + 14;
-}
-
-/// Time needed, questions, and whether it breaks on purpose.
-void draw_facts_of(const PanelContext& context, const GalleryEntry& entry, ImVec2 at, float right) {
-  const Palette& p = context.colours();
-  if (entry.is_example) at.x = mark(context, at, p.muted, ICON_LIGHTBULB, tr("Example"));
-  if (entry.has_lesson()) {
-    at.x = mark(context, at, p.muted, ICON_CLOCK, trf("{} min", entry.minutes));
-    if (entry.questions > 0 && !entry.is_example)
-      at.x = mark(context, at, p.muted, ICON_CIRCLE_HELP,
-                  entry.questions == 1 ? tr("1 question") : trf("{} questions", entry.questions));
-  }
-  if (entry.breaks && at.x <= right - 6)
-    draw_icon(*ImGui::GetWindowDrawList(), context.fonts().icon16, {right - 8, at.y + 9},
-              context.ui.theme.tone(Tone::waiting), ICON_FLAME);
+/// How far the reader is, or else how long it takes.
+std::string status_of(const GalleryEntry& entry) {
+  if (entry.downtime) return trf("Best: {} s", *entry.downtime);
+  if (entry.finished()) return tr("Done");
+  if (entry.begun()) return trf("Step {} of {}", entry.step + 1, entry.steps);
+  return entry.has_lesson() ? trf("{} min", entry.minutes) : entry.summary;
 }
 
 }  // namespace
@@ -55,7 +35,8 @@ void Gallery::draw_lead(const PanelContext& context, const Recommendation& lead)
   const ImVec2 min = ImGui::GetCursorScreenPos();
   const ImVec2 max{min.x + room_, min.y + 56};
   const std::string words = entry.begun() ? trf("Step {} of {}", entry.step + 1, entry.steps) : tr("Begin");
-  const ButtonLook look{.icon = ICON_PLAY, .label = words, .kind = tile_ ? ButtonKind::primary : ButtonKind::plain};
+  const ButtonLook look{
+      .icon = ICON_PLAY, .label = words, .kind = shown_.list ? ButtonKind::primary : ButtonKind::plain};
   const float right = max.x - 10 - button_width(context.ui, look);
   const float left = min.x + kInset;
   out.AddRectFilled(min, max, p.hovered, kCorner);
@@ -67,18 +48,29 @@ void Gallery::draw_lead(const PanelContext& context, const Recommendation& lead)
   go_on_below({min.x, max.y + 10});
 }
 
-void Gallery::draw_heading(const PanelContext& context, std::string_view title) const {
+void Gallery::draw_heading(const PanelContext& context, std::string_view title, std::string_view note) const {
   const ImVec2 at = ImGui::GetCursorScreenPos();
-  const float height = draw_wrapped(ImGui::GetWindowDrawList(), context.fonts().semibold17, {at.x, at.y + 4}, room_,
-                                    context.colours().text, title);
-  card_look::go_on_below({at.x, at.y + height + 12});
+  ImDrawList& out = *ImGui::GetWindowDrawList();
+  const float height = draw_wrapped(&out, context.fonts().semibold17, {at.x, at.y + 20},
+                                    room_ - text_width(context.fonts().regular14, note), context.colours().text, title);
+  draw_text_right(out, context.fonts().regular14, {at.x + room_, at.y + 23}, context.colours().muted, note);
+  card_look::go_on_below({at.x, at.y + height + 30});
 }
 
-/// A card has its picture above its words. As a row, which it always is where only one fits, it has it beside them.
-void Gallery::draw_cards(const PanelContext& context, std::span<const std::size_t> entries, bool rows) {
+void Gallery::draw_page_title(const PanelContext& context, std::string_view title, std::string_view about) const {
+  ImVec2 at = ImGui::GetCursorScreenPos();
+  ImDrawList* out = ImGui::GetWindowDrawList();
+  at.y += 12;
+  at.y += draw_wrapped(out, context.fonts().semibold22, at, room_, context.colours().text, title);
+  at.y += draw_wrapped(out, context.fonts().regular14, at, room_, context.colours().muted, about);
+  card_look::go_on_below({at.x, at.y + 16});
+}
+
+/// A card has its picture above its words. Where only one fits, it is a row, and has it beside them.
+void Gallery::draw_cards(const PanelContext& context, std::span<const std::size_t> entries) {
   using card_look::kGap;
-  const int columns = std::clamp(static_cast<int>((room_ + kGap) / ((rows ? kLeastRow : kLeastCard) + kGap)), 1, 4);
-  const bool row = rows || columns == 1;
+  const int columns = std::clamp(static_cast<int>((room_ + kGap) / (kLeastCard + kGap)), 1, 4);
+  const bool row = columns == 1;
   const float width = std::floor((room_ - kGap * static_cast<float>(columns - 1)) / static_cast<float>(columns));
   const ImVec2 size{width, row ? kRowHeight : std::round(width * 0.5f) + kWordsHeight};
   ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, row ? ImVec2(kGap, 10) : ImVec2(kGap, kGap));
@@ -101,49 +93,30 @@ void Gallery::draw_card(const PanelContext& context, const GalleryEntry& entry, 
   if (chosen && is_in_course(entry.name))
     begin_lesson(context, entry);
   else if (chosen && entry.error.empty())
-    context.ask(request::Open{place_to_continue(entry).scenario});
+    context.ask(request::Open{entry.name});
+  context.ui.log.add(id, min, max);
   if (!ImGui::IsItemVisible()) return;
   const bool hovered = ImGui::IsItemHovered();
   const Palette& p = context.colours();
   ImDrawList& out = *ImGui::GetWindowDrawList();
-  out.AddRectFilled(min, max, hovered ? p.pressed : p.hovered, kCorner);
-  const ImVec2 foot = row ? ImVec2{min.x + kRowPicture, max.y} : ImVec2{max.x, max.y - kWordsHeight};
+  out.AddRectFilled(min, max, p.raised, kCorner);
+  const ImVec2 foot =
+      row ? ImVec2{min.x + std::min(kRowPicture, size.x * 0.45f), max.y} : ImVec2{max.x, max.y - kWordsHeight};
   out.AddRectFilled(min, foot, p.background, kCorner, row ? ImDrawFlags_RoundCornersLeft : ImDrawFlags_RoundCornersTop);
   wish(entry, min, foot);
-  const ImVec2 at = row ? ImVec2{foot.x + kInset, min.y + 10} : ImVec2{min.x + kInset, foot.y + 10};
-  const float room = max.x - at.x - kInset;
-  const float y = at.y + draw_lines(context.fonts().semibold14, at, {room, 2 * kLine}, p.text, entry.title, kLine) + 2;
-  const bool broken = !entry.error.empty();
-  draw_lines(context.fonts().regular12, {at.x, y}, {room, max.y - 28 - y},
-             broken ? context.ui.theme.tone(Tone::bad) : p.muted, broken ? entry.error : entry.summary, kSmallLine);
-  draw_facts_of(context, entry, {at.x, max.y - 28}, max.x - kInset);
-  const bool own = entry.topic == kOwnTopic;
-  const bool current = context.scenario.name == (own ? entry.name.substr(kOwnScenarios.size()) : entry.name) ||
-                       context.scenario.name == entry.second_part;
-  out.AddRect(min, max, hovered || current ? p.accent : p.hairline, kCorner, 0, hovered || current ? 1.5f : 1.0f);
+  draw_lines(context.fonts().regular12, {min.x + 10, min.y + 10}, {foot.x - min.x - 20, foot.y - min.y - 12},
+             context.ui.theme.tone(Tone::bad), entry.error, 16);
+  const ImVec2 at = row ? ImVec2{foot.x + 12, min.y + 9} : ImVec2{min.x + kInset, foot.y + 11};
+  const float room = max.x - at.x - 10;
+  draw_lines(context.fonts().semibold14, at, {room, (row ? 3.0f : 2.0f) * kLine}, p.text, entry.title, kLine);
+  const ImU32 ink = entry.finished() || entry.downtime ? context.ui.theme.tone(Tone::good)
+                    : entry.begun()                    ? p.accent
+                                                       : p.muted;
+  draw_text_cut(out, context.fonts().regular12, {at.x, max.y - 25}, room, ink, status_of(entry));
+  const bool is_next = tour_ && tour_->why != Recommendation::Why::start && &entries_[tour_->entry] == &entry;
+  out.AddRect(min, max, hovered || is_next ? p.accent : p.hairline, kCorner, 0, hovered || is_next ? 1.5f : 1.0f);
   focus_ring(context.ui, min, max, kCorner);
-  context.ui.log.add(id, min, max);
-}
-
-/// Draws the reader's progress in each lesson over its picture.
-void Gallery::draw_progress(const PanelContext& context) const {
-  ImDrawList& out = *ImGui::GetWindowDrawList();
-  const Palette& p = context.colours();
-  for (const auto& [entry, min, max, hovered] : wishes_) {
-    const bool done = entry->finished() || entry->downtime;
-    if (!entry->begun() && !done) continue;
-    const ImU32 ink = done ? context.ui.theme.tone(Tone::good) : p.accent;
-    const float share = done ? 1 : static_cast<float>(entry->furthest + 1) / static_cast<float>(entry->steps + 1);
-    card_look::draw_bar(context, {min.x, max.y - 3}, max.x - min.x, share, ink);
-    const std::string words = entry->downtime ? trf("Best: {} s", *entry->downtime)
-                              : done          ? tr("Done")
-                                              : trf("Step {} of {}", entry->step + 1, entry->steps);
-    const float width = text_width(context.fonts().regular12, words) + 34;
-    const ImVec2 at{max.x - width - 6, min.y + 6};
-    if (at.x < min.x) continue;
-    out.AddRectFilled(at, {at.x + width, at.y + 24}, p.raised, 12);
-    mark(context, {at.x + 8, at.y + 3}, ink, done ? ICON_CIRCLE_CHECK : ICON_GRADUATION_CAP, words);
-  }
+  tooltip(context.ui, entry.summary);
 }
 
 }  // namespace netsplit

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <utility>
 
+#include "core/base/leading_number.h"
 #include "core/scenario/built_in/built_in.h"
 #include "core/scenario/built_in/editions.h"
 #include "core/scenario/loading/outline.h"
@@ -11,6 +12,7 @@
 #include "web/model/gallery/kept_downtime.h"
 #include "web/model/gallery/read_entries.h"
 #include "web/model/lesson/lesson_progress.h"
+#include "web/model/lesson/skipped_tasks.h"
 #include "web/views/gallery/gallery.h"
 
 namespace netsplit {
@@ -61,7 +63,8 @@ PartProgress Gallery::progress_in(const std::string& scenario) const {
   if (scenario.empty()) return {};
   const auto own = own_.find(scenario);
   // Progress in one of the reader's own lessons is stored under its short name.
-  const std::string kept = kept_(place_of_lesson(own != own_.end() ? scenario.substr(kOwnScenarios.size()) : scenario));
+  const std::string name = own != own_.end() ? scenario.substr(kOwnScenarios.size()) : scenario;
+  const std::string kept = kept_(place_of_lesson(name));
   if (kept.empty()) return {};
   std::shared_ptr<const Lesson> lesson;
   if (own != own_.end()) {
@@ -70,8 +73,12 @@ PartProgress Gallery::progress_in(const std::string& scenario) const {
     const auto outline = load_outline(text_in_edition(scenario, kEdition), scenario);
     if (const auto* loaded = std::get_if<Scenario>(&outline)) lesson = loaded->lesson;
   }
-  const LessonProgress progress = lesson ? LessonProgress::from_text(kept, *lesson, scenario)
-                                         : LessonProgress::position_in(kept, find_summary(scenario)->steps);
+  const int steps = lesson ? static_cast<int>(lesson->steps.size()) : find_summary(scenario)->steps;
+  const LessonProgress progress =
+      lesson ? LessonProgress::from_text(kept, *lesson, scenario) : LessonProgress::position_in(kept, steps);
+  // A lesson in which a task was skipped is not done, and goes on there.
+  if (const std::string skipped = kept_(place_of_skipped(name)); !skipped.empty() && progress.furthest >= steps)
+    return {std::clamp(leading_number(skipped), 0, steps - 1), steps - 1};
   return {progress.step, progress.furthest};
 }
 
@@ -102,14 +109,15 @@ void Gallery::read() {
     if (e.has_lesson()) set_progress(e, progress_in(e.name), progress_in(e.second_part));
   last_lesson_ = kept_(kLastLesson);
   followed_ = find_path(kept_(kPathPlace));
-  tiles_ = map_of(entries_);
-  groups_ = course_groups(tiles_, entries_);
+  lists_ = lesson_lists(entries_);
+  groups_ = course_groups(entries_);
+  examples_ = example_groups(entries_);
   const std::vector<std::size_t>& outages = groups_.back().entries;
   for (const std::size_t i : outages) entries_[i].downtime = kept_downtime(kept_(place_of_incident(entries_[i].name)));
   const auto unplayed =
       std::find_if(outages.begin(), outages.end(), [&](std::size_t i) { return !entries_[i].downtime; });
   offers_ = gallery_offers(entries_[unplayed == outages.end() ? outages.front() : *unplayed].name);
-  tile_ = nullptr;
+  shown_ = {};
   tour_ = recommend_on(tour_path(), entries_);
   find();
 }

@@ -1,5 +1,6 @@
-// Draws the top of the home screen: its name and the search.
+// Draws the top of the home screen: its name, the links to its pages, and the search.
 #include <algorithm>
+#include <cmath>
 #include <utility>
 
 #include "icons.h"
@@ -10,13 +11,34 @@
 
 namespace netsplit {
 
-bool Gallery::draw_masthead(const PanelContext& context) {
+/// Where one row is too narrow, the links get a second one.
+bool Gallery::draw_head(const PanelContext& context) {
+  constexpr float kLeastForOneRow = 860;
   const ImVec2 at = ImGui::GetCursorScreenPos();
-  const float middle = at.y + (context.phone ? 24.0f : 32.0f);
-  float right = at.x + ImGui::GetContentRegionAvail().x;
+  const float room = ImGui::GetContentRegionAvail().x;
+  const bool one_row = room >= kLeastForOneRow;
+  const float height = context.ui.pressable(34);
+  const float top = at.y + (one_row ? 16.0f : 6.0f);
+  // A phone has room for the name or for a query.
+  const bool is_named = !context.phone || query_.empty();
+  ImFont* font = one_row ? context.fonts().semibold22 : context.fonts().semibold17;
+  const float name = is_named ? 34 + text_width(font, "Netsplit") : 28;
+  ImGui::SetCursorScreenPos({at.x, top});
+  if (button(context.ui, "gallery.go.home", {.kind = ButtonKind::quiet, .width = name, .height = height})) {
+    home_scroll_ = 0;
+    chosen_ = Destination{};
+  }
+  here(nullptr, tr("Home"), "go.home");
+  draw_logo(context.ui, {at.x + 12, top + height / 2});
+  if (is_named)
+    draw_text(*ImGui::GetWindowDrawList(), font, {at.x + 28, top + (height - font->FontSize * font->Scale) / 2},
+              context.colours().text, "Netsplit");
+  const float links =
+      draw_links(context, one_row ? ImVec2{at.x + name + 24, top} : ImVec2{at.x, top + height + 4}, room);
+  float right = at.x + room;
   const auto place = [&](const char* id, const ButtonLook& look) {
     right -= button_width(context.ui, look);
-    ImGui::SetCursorScreenPos({right, middle - button_height(context.ui, look) / 2});
+    ImGui::SetCursorScreenPos({right, top});
     return button(context.ui, id, look);
   };
   const char* back = context.panes.reading   ? tr("Back to the lesson")
@@ -25,33 +47,52 @@ bool Gallery::draw_masthead(const PanelContext& context) {
   const bool leaves = place("gallery.close", {.icon = ICON_ARROW_RIGHT,
                                               .label = context.phone ? "" : back,
                                               .tip = tr("Go to the open run (Esc)"),
-                                              .kind = ButtonKind::quiet});
-  if (place("gallery.manual", {.icon = ICON_BOOK_OPEN, .label = tr("Manual"), .kind = ButtonKind::quiet}))
+                                              .kind = ButtonKind::quiet,
+                                              .height = height});
+  if (place("gallery.manual",
+            {.icon = ICON_BOOK_OPEN, .tip = tr("Manual"), .kind = ButtonKind::quiet, .height = height}))
     context.ask(request::OpenManual{});
-  draw_logo(context.ui, {at.x + 10, middle});
-  draw_text_cut(*ImGui::GetWindowDrawList(), context.fonts().semibold22, {at.x + 30, middle - 13}, right - at.x - 30,
-                context.colours().text,
-                right - at.x < 600 ? "Netsplit" : tr("Netsplit: learn distributed systems by breaking them"));
-  ImGui::SetCursorScreenPos({at.x, 2 * middle - at.y + 6});
+  const float free = right - 8 - (one_row ? links : at.x + name) - 8;
+  const float search = query_.empty() ? std::min(free, 280.0f) : free;
+  ImGui::SetCursorScreenPos({right - 8 - search, top});
+  draw_query(context, search);
+  card_look::go_on_below({at.x, top + (one_row ? height + 16 : 2 * height + 10)});
   return leaves;
 }
 
-void Gallery::draw_head(const PanelContext& context) {
-  const ImVec2 at = ImGui::GetCursorScreenPos();
-  const float room = ImGui::GetContentRegionAvail().x;
-  ButtonLook lab = look_of("lab");
-  lab.height = 34;
-  if (context.phone) lab.label = {};
-  const float lab_width = button_width(context.ui, lab) + 8;
-  const float search = context.phone ? room - lab_width : 260;
-  if (!context.phone)
-    draw_text_cut(*ImGui::GetWindowDrawList(), context.fonts().regular14, {at.x, at.y + 5},
-                  room - search - lab_width - 16, context.colours().muted,
-                  tr("Each lesson is a system that runs. Predict what happens, then break it."));
-  ImGui::SetCursorScreenPos({at.x + room - search - lab_width, at.y - 3});
-  draw_query(context, search);
-  draw_offer(context, "lab", {at.x + room - lab_width + 8, at.y - 3}, lab);
-  card_look::go_on_below({at.x, at.y + context.ui.pressable(34) + 9});
+float Gallery::draw_links(const PanelContext& context, ImVec2 at, float room) {
+  struct Link {
+    const char* id;
+    const char* label;
+    Page page;
+  };
+  const Link links[] = {{"go.course", tr("Course"), Page::course},
+                        {"go.on_call", tr("On call"), Page::on_call},
+                        {"go.examples", tr("Examples"), Page::examples},
+                        {"go.build", tr("Build"), Page::build}};
+  ButtonLook teach = look_of("homework");
+  ImFont* font = context.fonts().regular14;
+  float words = text_width(font, teach.label);
+  for (const Link& link : links) words += text_width(font, link.label);
+  const float padding = std::clamp((room - words) / static_cast<float>(std::size(links) + 1), 2.0f, 28.0f);
+  const auto placed = [&](ButtonLook look) {
+    look.kind = ButtonKind::quiet;
+    look.width = std::floor(text_width(font, look.label) + padding);
+    look.height = 34;
+    ImGui::SetCursorScreenPos(at);
+    at.x += look.width;
+    return look;
+  };
+  for (const Link& link : links) {
+    const bool is_shown = query_.empty() && link.page == shown_.page && link.page != Page::course;
+    if (button(context.ui, std::string("gallery.") + link.id, placed({.label = link.label, .chosen = is_shown}))) {
+      chosen_ = Destination{link.page};
+      seeks_course_ = link.page == Page::course;
+    }
+    here(nullptr, link.label, link.id);
+  }
+  draw_offer(context, "homework", placed(teach));
+  return at.x;
 }
 
 void Gallery::draw_query(const PanelContext& context, float width) {
@@ -62,12 +103,11 @@ void Gallery::draw_query(const PanelContext& context, float width) {
   const Palette& p = context.colours();
   ImDrawList& out = *ImGui::GetWindowDrawList();
   ImFont* font = context.fonts().regular14;
-  out.AddRectFilled(min, max, p.background, Theme::kCorner);
+  out.AddRectFilled(min, max, p.raised, Theme::kCorner);
   out.AddRect(min, max, query_.empty() ? p.hairline : p.accent, Theme::kCorner);
   draw_icon(out, context.fonts().icon16, {min.x + 18, middle}, p.muted, ICON_SEARCH);
   context.ui.log.add("gallery.search", min, max);
-  const char* hint =
-      context.phone ? tr("Search: outage, split brain \xe2\x80\xa6") : tr("Search: outage, exactly once \xe2\x80\xa6");
+  const char* hint = width < 220 ? tr("Search") : tr("Search, or ask a question");
   std::string typed = query_;
   const ImVec2 at{min.x + 34, middle - 9};
   const float cross = query_.empty() ? 1 : height;
@@ -87,25 +127,7 @@ void Gallery::draw_query(const PanelContext& context, float width) {
               .kind = ButtonKind::quiet,
               .width = height - 6,
               .height = height - 6}))
-    chosen_ = nullptr;
-}
-
-/// Shown when a search finds nothing: the query, and a way to clear it.
-void Gallery::draw_nothing(const PanelContext& context) {
-  const float room = room_;
-  const ImVec2 at = ImGui::GetCursorScreenPos();
-  const float middle = at.x + room / 2;
-  ImDrawList& out = *ImGui::GetWindowDrawList();
-  draw_icon(out, context.fonts().icon22, {middle, at.y + 70}, context.colours().muted, ICON_SEARCH);
-  const std::string text = tr("No scenarios found for \xe2\x80\x9c") + query_ + "\xe2\x80\x9d.";
-  const float width = std::min(room, text_width(context.fonts().semibold14, text));
-  draw_text_cut(out, context.fonts().semibold14, {middle - width / 2, at.y + 92}, width + 1, context.colours().text,
-                text);
-  const ButtonLook look{.label = tr("Show all")};
-  ImGui::SetCursorScreenPos({middle - button_width(context.ui, look) / 2, at.y + 124});
-  if (button(context.ui, "gallery.all", look)) chosen_ = nullptr;
-  here(nullptr, text + tr(" Show all"), "all");
-  ImGui::Dummy({0, 40});
+    chosen_ = Destination{shown_.page};
 }
 
 }  // namespace netsplit

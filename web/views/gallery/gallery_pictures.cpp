@@ -8,12 +8,14 @@
 #include "web/base/words.h"
 #include "web/views/common/fault_boundary.h"
 #include "web/views/gallery/card_look.h"
+#include "web/views/gallery/card_picture.h"
 #include "web/views/gallery/gallery.h"
 
 namespace netsplit {
 namespace {
 
 constexpr double kLeastBudget = 0.004;  ///< Seconds per frame for making pictures.
+constexpr float kPictureMargin = 8;
 constexpr std::uint64_t kSlice = 200;
 constexpr std::size_t kMostPictures = 32;  ///< each holds a run of some megabytes
 
@@ -21,6 +23,10 @@ constexpr std::size_t kMostPictures = 32;  ///< each holds a run of some megabyt
 std::string part_of(const std::string& scenario) { return "picture/" + scenario; }
 
 }  // namespace
+
+bool Gallery::Picture::ready() const { return diagrams ? diagrams->ready() : nodes && nodes->ready(); }
+
+bool Gallery::Picture::advance() { return diagrams ? !diagrams->advance() : nodes && !nodes->advance(kSlice); }
 
 void Gallery::wish(const GalleryEntry& entry, ImVec2 min, ImVec2 max) {
   if (!entry.error.empty() || !ImGui::IsRectVisible(min, max)) return;
@@ -42,29 +48,46 @@ void Gallery::draw_pictures(const PanelContext& context, bool reduced_motion) {
       card_look::draw_waiting(context, w.min, w.max);
       continue;
     }
-    Miniature& picture = *found->second.run;
-    placed.push_back({&picture, Box{{w.min.x, w.min.y}, {w.max.x, w.max.y}}, part_of(w.entry->name), {}});
+    const Box box{{w.min.x, w.min.y}, {w.max.x, w.max.y}};
+    context.ui.log.add("gallery.picture." + w.entry->name, w.min, w.max);
+    if (const CardPicture* diagrams = found->second.diagrams.get()) {
+      context.ui.log.add("home.diagrams." + w.entry->name, w.min, w.max);
+      const auto paint = [&] {
+        diagrams->paint(out, context.ui.theme, box.grown(-kPictureMargin),
+                        w.entry->has_lesson() && !w.entry->finished());
+      };
+      const int clips = out._ClipRectStack.Size;
+      const auto reason = context.faults.attempt(part_of(w.entry->name), paint);
+      while (out._ClipRectStack.Size > clips) out.PopClipRect();
+      if (!reason) continue;
+      give_up(found->second, *reason, context.faults);
+      context.ask(request::Work{});
+      continue;
+    }
+    Miniature& picture = *found->second.nodes;
+    placed.push_back({&picture, box, part_of(w.entry->name), {}});
     if (w.hovered && !reduced_motion && !context.ui.touch && !picture.finished()) {
       const auto play = [&] { picture.play(std::min(1.0 / 30, static_cast<double>(ImGui::GetIO().DeltaTime))); };
       placed.back().fault = context.faults.attempt(placed.back().part, play).value_or("");
       playing_ = true;
     }
-    context.ui.log.add("gallery.picture." + w.entry->name, w.min, w.max);
   }
   paint_miniatures(placed, context.ui, painter_, out, context.faults);
   for (const PlacedMiniature& p : placed) {
     if (p.fault.empty()) continue;
-    const auto is_it = [&](const auto& picture) { return picture.second.run.get() == p.picture; };
+    const auto is_it = [&](const auto& picture) { return picture.second.nodes.get() == p.picture; };
     give_up(std::find_if(pictures_.begin(), pictures_.end(), is_it)->second, p.fault, context.faults);
     context.ask(request::Work{});  // Shows the failure at once.
   }
-  draw_progress(context);
 }
 
 void Gallery::give_up(Picture& picture, std::string_view reason, FaultGuard& faults) {
   picture.fault = trf("This picture failed: {}.", reason);
   // Destroying a half-updated run may fail too.
-  faults.attempt({}, [&] { picture.run.reset(); });
+  faults.attempt({}, [&] {
+    picture.diagrams.reset();
+    picture.nodes.reset();
+  });
 }
 
 bool Gallery::has_fetched(const std::string& scenario) {
@@ -75,13 +98,14 @@ bool Gallery::has_fetched(const std::string& scenario) {
 }
 
 void Gallery::begin_picture(Picture& picture, const std::string& scenario) const {
-  if (const auto own = own_.find(scenario); own != own_.end()) {
-    picture.run = std::make_unique<Miniature>(own->second);
-    return;
-  }
+  const auto begin = [&](std::shared_ptr<const Scenario> whole) {
+    picture.diagrams = CardPicture::of(*whole);
+    if (!picture.diagrams) picture.nodes = std::make_unique<Miniature>(std::move(whole));
+  };
+  if (const auto own = own_.find(scenario); own != own_.end()) return begin(own->second);
   auto loaded = load_builtin(scenario);
   if (auto* whole = std::get_if<Scenario>(&loaded))
-    picture.run = std::make_unique<Miniature>(std::make_shared<const Scenario>(std::move(*whole)));
+    begin(std::make_shared<const Scenario>(std::move(*whole)));
   else if (has_all_scenario_texts())
     picture.fault = trf("This picture failed: {}.", std::get<InputError>(loaded).line());
   else
@@ -104,7 +128,8 @@ void Gallery::make_pictures(FaultGuard& faults) {
     const std::string& name = w.entry->name;
     if (const auto known = pictures_.find(name); known != pictures_.end()) {
       // A tall window may show such a picture to a reader who has done nothing yet.
-      if (known->second.needs_workbench && (scroll_ > 0 || tile_ || w.hovered)) platform_.need_workbench();
+      if (known->second.needs_workbench && (scroll_ > 0 || shown_.list || shown_.page != Page::course || w.hovered))
+        platform_.need_workbench();
       if (known->second.needs_workbench || known->second.ready() || !known->second.fault.empty()) continue;
     }
     if (!has_fetched(name)) continue;
@@ -112,8 +137,8 @@ void Gallery::make_pictures(FaultGuard& faults) {
     if (spent() >= budget) return;
     Picture& picture = pictures_[name];
     const auto reason = faults.attempt(part_of(name), [&] {
-      if (!picture.run) begin_picture(picture, name);
-      while (picture.run && !picture.run->advance(kSlice) && spent() < budget) {}
+      if (!picture.diagrams && !picture.nodes) begin_picture(picture, name);
+      while (picture.advance() && spent() < budget) {}
     });
     if (reason) give_up(picture, *reason, faults);
   }

@@ -10,10 +10,11 @@
 namespace netsplit {
 
 std::string Gallery::place() const {
-  const MapTile* tile = chosen_.value_or(tile_);
-  return fmt::format("{}\n{:d}\n{}\n{}\n{}\n{}\n{}\n{}", tile ? tile->id : "", on_map_, followed_ ? followed_->id : "",
-                     std::lround(scroll_to_.value_or(scroll_)), std::lround(map_scroll_),
-                     pointed_at_.empty() ? focused_ : pointed_at_, figure_ ? figure_->place() : figure_place_, query_);
+  const auto [page, list] = chosen_.value_or(shown_);
+  return fmt::format("{}\n{}\n{}\n{}\n{}\n{}\n{}\n{}", list ? list->id : "", static_cast<int>(page),
+                     followed_ ? followed_->id : "", std::lround(scroll_to_.value_or(scroll_)),
+                     std::lround(home_scroll_), pointed_at_.empty() ? focused_ : pointed_at_,
+                     figure_ ? figure_->place() : figure_place_, query_);
 }
 
 void Gallery::go_to(std::string_view place) {
@@ -23,11 +24,11 @@ void Gallery::go_to(std::string_view place) {
     return first;
   };
   if (stale_) read();
-  tile_ = tile_called(line());
-  on_map_ = line() == "1";
+  shown_.list = list_called(line());
+  shown_.page = static_cast<Page>(leading_number(line()));
   if (const LearningPath* path = find_path(line())) followed_ = path;
   scroll_to_ = static_cast<float>(leading_number(line()));
-  map_scroll_ = static_cast<float>(leading_number(line()));
+  home_scroll_ = static_cast<float>(leading_number(line()));
   pointed_at_ = line();
   figure_place_ = line();
   if (figure_) figure_->go_to(figure_place_);

@@ -2,8 +2,10 @@
 #include <algorithm>
 
 #include "icons.h"
+#include "web/base/widgets/double_click.h"
 #include "web/base/words.h"
 #include "web/model/lesson/lesson_words.h"
+#include "web/model/lesson/skipped_tasks.h"
 #include "web/views/panels/lesson_parts.h"
 
 namespace netsplit::lesson_parts {
@@ -27,7 +29,9 @@ void go_on(const PanelContext& context) {
 
 std::string where_words(const LessonGuide& guide) {
   if (!guide.at_verdict()) return position_words(guide);
-  return guide.steps_after() > 0 ? tr("Halfway") : tr("Done");
+  if (guide.steps_after() > 0) return tr("Halfway");
+  const auto skipped = first_skipped_step(*guide.lesson(), guide.progress());
+  return skipped ? trf("Step {} skipped", guide.steps_before() + *skipped + 1) : tr("Done");
 }
 
 ButtonLook leave_look(float height) {
@@ -140,7 +144,8 @@ void draw_navigation(const PanelContext& context, const OtherPicture& other, boo
   if (can_go_back(guide) && row.place("lesson.back", back, false)) go_back(context);
   if (guide.awaits_watching())
     draw_watch(context, row);
-  else if (can_go_on(guide) && row.place(guide.at_verdict() ? "lesson.on" : "lesson.next", forward_look(guide), true))
+  else if (can_go_on(guide) && row.place(guide.at_verdict() ? "lesson.on" : "lesson.next", forward_look(guide), true) &&
+           !ends_double_click())
     go_on(context);
   const bool missed = has_missed_goal(context);
   const float for_other = other.id.empty() ? 0 : square;

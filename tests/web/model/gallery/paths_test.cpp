@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
+#include <filesystem>
 #include <set>
 
 #include "core/scenario/built_in/built_in.h"
@@ -9,7 +10,7 @@
 #include "core/scenario/teaching/listing.h"
 #include "scenarios_embedded.h"
 #include "web/model/gallery/find_entry.h"
-#include "web/model/gallery/lesson_map.h"
+#include "web/model/gallery/lesson_lists.h"
 
 namespace netsplit::paths_test {
 
@@ -27,7 +28,7 @@ std::vector<GalleryEntry> shelf() {
 
 }  // namespace
 
-TEST_CASE("each lesson of a path is there, once, and each chapter has some") {
+TEST_CASE("each lesson of a path is there, once, and belongs to the course") {
   const auto all = shelf();
   CHECK(learning_paths().size() == 4);
   for (const LearningPath& path : learning_paths()) {
@@ -36,11 +37,7 @@ TEST_CASE("each lesson of a path is there, once, and each chapter has some") {
       INFO(path.id << ": " << name);
       CHECK(find_entry(all, name));
       CHECK(seen.insert(name).second);
-    }
-    for (const PathChapter& chapter : chapters_of(path)) {
-      INFO(chapter.title);
-      CHECK(chapter.lessons.size() >= 2);
-      CHECK(std::is_partitioned(chapter.lessons.begin(), chapter.lessons.end(), is_in_course));
+      CHECK(is_in_course(name));
     }
   }
 }
@@ -62,26 +59,22 @@ TEST_CASE("the lessons of a chapter stand together, and no two have the same pos
   CHECK(lessons_of(*find_path("beginning")).front() == "tour/one_server");
 }
 
-TEST_CASE("the map leaves out only what is superseded, and no path has a second part") {
+TEST_CASE("the course has each of its lessons, and what is superseded lies in the archive") {
+  const auto lessons = lessons_of(course_path());
   for (const EmbeddedScenario& embedded : embedded_scenarios()) {
-    if (embedded.name.starts_with("templates/") || embedded.name.starts_with("exercises/") ||
-        embedded.name.starts_with("challenges/"))
-      continue;
-    const LearningPath& path = map_path();
+    INFO(embedded.name << ", in its field gallery");
     const std::string better = listing_of(embedded.name).superseded_by;
     CHECK((better.empty() || (is_in_course(better) && title_of(better) != better)));
-    const auto lessons = lessons_of(path);
-    INFO(embedded.name << " on the path " << path.id << ", in its field gallery");
-    CHECK(std::count(lessons.begin(), lessons.end(), embedded.name) ==
-          (first_part_of(embedded.name).empty() && better.empty() ? 1 : 0));
+    CHECK(std::filesystem::exists(scenario_file(embedded.name)) == better.empty());
+    CHECK(std::count(lessons.begin(), lessons.end(), embedded.name) == (is_in_course(embedded.name) ? 1 : 0));
   }
 }
 
-TEST_CASE("no path, search word or offered lesson leads to a superseded one") {
+TEST_CASE("no path, search word or example leads to a superseded one") {
   for (const ScenarioSummary& scenario : scenario_index()) {
     INFO(scenario.name);
     const Listing listing = listing_of(scenario.name);
-    if (listing.quiz) CHECK(listing_of(scenario.next).superseded_by.empty());
+    if (listing.superseded_by.empty()) CHECK(listing_of(scenario.next).superseded_by.empty());
     if (listing.superseded_by.empty()) continue;
     CHECK(listing.paths.empty());
     CHECK(listing.search.empty());
@@ -95,14 +88,13 @@ TEST_CASE("a first part leads to its second, and that to the next card", "[full]
     lead_along(path, scenario);
     return scenario.lesson->next;
   };
-  for (const LearningPath* path : {&map_path(), &tour_path(), static_cast<const LearningPath*>(nullptr)}) {
+  for (const LearningPath* path : {&course_path(), &tour_path(), static_cast<const LearningPath*>(nullptr)}) {
     CHECK(next(path, "kafka/zombie_producer") == "kafka/zombie_producer_cured");
     CHECK(next(path, "kafka/zombie_producer_cured") == "kafka/late_commit");
   }
-  CHECK(next(&map_path(), "course/jitter") == "course/hedged_requests");
+  CHECK(next(&course_path(), "course/jitter") == "course/hedged_requests");
   CHECK(next(find_path("on_call"), "course/jitter") == "course/liveness_probe");
-  CHECK(next(find_path("on_call"), "course/liveness_probe") ==
-        "course/circuit_breaker");  // past examples without a quiz
+  CHECK(next(find_path("on_call"), "course/liveness_probe") == "course/circuit_breaker");
 }
 
 TEST_CASE("a path leads from lesson to lesson, remembers how far somebody is, and ends") {
@@ -125,7 +117,7 @@ TEST_CASE("a path leads from lesson to lesson, remembers how far somebody is, an
   all[*find_entry(all, lessons[3])].furthest = 1;
   CHECK(is(Why::go_on, lessons[3]));
   const auto done = [&] {
-    for (const MapTile& tile : map_of(all))
+    for (const LessonList& tile : lesson_lists(all))
       if (tile.path == &path) return tile.done;
     return std::size_t{0};
   };

@@ -100,6 +100,7 @@ constexpr Asked kAsked[] = {
     {"managed databases", "course/truetime", 11},
     {"consensus", "tour/consensus", 1},
     {"clocks", "tour/clocks", 1},
+    {"k8s", "tour/kubernetes", 1},
 };
 
 }  // namespace
@@ -223,6 +224,24 @@ TEST_CASE("scenarios that share a search word agree on its subject, and each has
         CHECK(ranks.emplace(word, is_in_course(scenario.name) ? -listed.rank : listed.rank).second);
       }
   CHECK(subjects.size() > 300);
+}
+
+TEST_CASE("a mistyped word gets a suggestion, with its lessons") {
+  const auto sections = find_entries(shelf(), "kafak");
+  REQUIRE(sections.size() == 1);
+  CHECK(sections[0].title == "Did you mean “kafka”?");
+  CHECK(shelf()[sections[0].entries.at(0)].name == "tour/kafka");
+  CHECK(find_entries(shelf(), "xyzzy plugh").empty());
+}
+
+TEST_CASE("the home screen takes a long question whole") {
+  const std::string question = "why does my consumer group keep rebalancing when one of the workers is slow to poll";
+  Desk desk;
+  desk.app->open_start();
+  desk.rest();
+  desk.type(question);
+  desk.rest();
+  CHECK(desk.read("gallery", "/query") == question);
 }
 
 TEST_CASE("nonsense finds nothing, and nothing typed finds all") {

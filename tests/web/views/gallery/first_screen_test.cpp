@@ -1,8 +1,9 @@
-// The three ways in, the samples, and the map against the syllabus.
+// The first screen, the samples, and the course against the syllabus.
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/generators/catch_generators.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 
+#include "core/scenario/teaching/listing.h"
 #include "tests/web/app/desk.h"
 #include "web/model/gallery/samples.h"
 
@@ -37,68 +38,84 @@ constexpr int kVerdict = 99;
 
 struct System {
   const char* row;
-  const char* chapter;
   const char* lesson;
 };
 
 constexpr System kSyllabus[] = {
-    {"A1 CDN", "cdn_and_caching", "course/cache_invalidation"},
-    {"A2 read replicas", "replication", "course/replication_lag"},
-    {"A3 third-party APIs", "third_party_apis", "course/bulkhead"},
-    {"A3 retry storm", "retries_and_latency", "course/retry_storm"},
-    {"A4 queues", "queues", "course/at_least_once"},
-    {"B1", "the_eight_fallacies", "course/lost_reply"},
-    {"B2", "the_eight_fallacies", "course/round_trips"},
-    {"B3", "the_eight_fallacies", "course/bandwidth"},
-    {"B4", "the_eight_fallacies", "course/mutual_tls"},
-    {"B5", "the_eight_fallacies", "course/dns_ttl"},
-    {"B6", "the_eight_fallacies", "course/rate_limits"},
-    {"B7", "the_eight_fallacies", "course/egress_cost"},
-    {"B8", "the_eight_fallacies", "course/mtu_black_hole"},
-    {"C1 partial failure", "partial_failure", "course/outbox"},
-    {"C2 time", "clocks", "course/vector_clocks"},
-    {"C3 leader election", "consensus", "course/split_brain"},
-    {"C3 commit", "transactions", "course/two_phase_commit"},
-    {"C4 state", "conflicts_and_crdts", "course/crdt"},
-    {"C5 CAP", "cap_and_pacelc", "course/pacelc"},
-    {"D1 Kubernetes", "kubernetes", "course/rolling_update"},
-    {"D2 service mesh", "service_mesh", "course/canary_release"},
-    {"D3 Aurora", "managed_databases", "tour/databases"},
-    {"D3 Spanner", "managed_databases", "course/truetime"},
-    {"D3 CockroachDB", "managed_databases", "databases/hot_range"},
-    {"D4 Kafka", "kafka", "course/kafka_partitions"},
-    {"D5 tracing", "tracing", "course/context_propagation"},
-    {"D6 observability", "metrics_and_alerts", "course/prometheus_alerts"},
-    {"E1 sharding", "sharding", "course/hot_shard"},
-    {"E2 partitioning", "sharding", "course/consistent_hashing"},
-    {"E3 Raft", "raft_in_depth", "course/raft_log"},
-    {"E3 Paxos", "paxos_and_relatives", "course/paxos"},
-    {"E4 AWS", "aws", "course/blast_radius"},
-    {"F gossip", "quorums_and_gossip", "course/gossip"},
-    {"F snapshots", "clocks", "time/money_that_never_was"},
-    {"F locks", "clocks", "course/distributed_lock"},
-    {"F chain replication", "chain_replication", "course/chain_replication"},
-    {"F Byzantine agreement", "byzantine_faults", "course/byzantine_faults"},
-    {"F incidents", "kubernetes_outages", "course/liveness_probe"},
+    {"A1 CDN", "course/cache_invalidation"},
+    {"A2 read replicas", "course/replication_lag"},
+    {"A3 third-party APIs", "course/bulkhead"},
+    {"A3 retry storm", "course/retry_storm"},
+    {"A4 queues", "course/at_least_once"},
+    {"B1", "course/lost_reply"},
+    {"B2", "course/round_trips"},
+    {"B3", "course/bandwidth"},
+    {"B4", "course/mutual_tls"},
+    {"B5", "course/dns_ttl"},
+    {"B6", "course/rate_limits"},
+    {"B7", "course/egress_cost"},
+    {"B8", "course/mtu_black_hole"},
+    {"C1 partial failure", "course/outbox"},
+    {"C2 time", "course/vector_clocks"},
+    {"C3 leader election", "course/split_brain"},
+    {"C3 commit", "course/two_phase_commit"},
+    {"C4 state", "course/crdt"},
+    {"C5 CAP", "course/pacelc"},
+    {"D1 Kubernetes", "course/rolling_update"},
+    {"D2 service mesh", "course/canary_release"},
+    {"D3 Aurora", "tour/databases"},
+    {"D3 Spanner", "course/truetime"},
+    {"D3 CockroachDB", "databases/hot_range"},
+    {"D4 Kafka", "course/kafka_partitions"},
+    {"D5 tracing", "course/context_propagation"},
+    {"D6 observability", "course/prometheus_alerts"},
+    {"E1 sharding", "course/hot_shard"},
+    {"E2 partitioning", "course/consistent_hashing"},
+    {"E3 Raft", "course/raft_log"},
+    {"E3 Paxos", "course/paxos"},
+    {"E4 AWS", "course/blast_radius"},
+    {"F gossip", "course/gossip"},
+    {"F snapshots", "time/money_that_never_was"},
+    {"F locks", "course/distributed_lock"},
+    {"F chain replication", "course/chain_replication"},
+    {"F Byzantine agreement", "course/byzantine_faults"},
+    {"F incidents", "course/liveness_probe"},
 };
 
 }  // namespace
 
-TEST_CASE("the figure and the five doors are in sight without scrolling, and there is one Start here", "[gallery]") {
-  {
-    const Visit phone(nullptr, {390, 844});
-    for (const char* id : {"figure.control0", "gallery.tour", "gallery.new"}) CHECK(phone.in_sight(id));
-  }
-  const Visit desk;
-  CHECK(desk.in_sight("figure.control0"));
-  for (const char* id : {"tour", "new", "shop", "on_call", "code", "file", "homework", "lab", "search"}) {
-    INFO(id);
-    CHECK(desk.in_sight(std::string("gallery.") + id));
-  }
-  for (const SampleKind& sample : sample_kinds()) CHECK(desk.in_sight("gallery.sample." + std::string(sample.kind)));
+TEST_CASE("the first screen has one figure and one button under its links, and there is one Start here", "[gallery]") {
+  const Visit desk(nullptr, GENERATE(ImVec2{1280, 800}, ImVec2{390, 844}));
+  for (const char* id : {"figure.picture", "gallery.tour", "gallery.search", "gallery.go.build", "gallery.homework"})
+    CHECK(desk.in_sight(id));
+  std::vector<std::string> buttons;
+  for (const char* prefix : {"gallery.", "figure."})
+    for (const auto& [id, box] : desk.widgets(prefix))
+      if (desk.in_sight(id) && box.min.y >= desk.widget("home.scrolled").min.y && id.find('/') == std::string::npos)
+        buttons.push_back(id);
+  CHECK(buttons == std::vector<std::string>{"gallery.tour", "figure.picture", "figure.play"});
   const std::string list = desk.app->probe("gallery");
   CHECK_THAT(list, ContainsSubstring("Start here: Take the tour"));
   CHECK(list.find("Start here") == list.rfind("Start here"));
+}
+
+TEST_CASE("the first screen's figure shows a crash by itself, and its caption follows the reader's taps", "[gallery]") {
+  Visit desk;
+  const auto says = [&](const std::string& words) {
+    for (int i = 0; i < 200 && desk.widgets("home.caption." + words).empty(); ++i) desk.frame();
+    return !desk.widgets("home.caption." + words).empty();
+  };
+  CHECK(says("One server has crashed"));
+  CHECK_FALSE(desk.widgets("diagram.text.term 2").empty());
+  desk.click("diagram.node.db2");
+  CHECK(says("Without a majority"));
+}
+
+TEST_CASE("all ways to build are one click from the first screen", "[gallery]") {
+  Visit desk;
+  desk.click("gallery.go.build");
+  for (const char* id : {"new", "shop", "code", "file", "lab"}) CHECK(desk.in_sight(std::string("gallery.") + id));
+  for (const SampleKind& sample : sample_kinds()) CHECK(desk.in_sight("gallery.sample." + std::string(sample.kind)));
 }
 
 TEST_CASE("no two things to press in the gallery overlap, at any width", "[gallery]") {
@@ -108,27 +125,24 @@ TEST_CASE("no two things to press in the gallery overlap, at any width", "[galle
   page.notes["mine/"] = "yes";
   page.notes["mine"] = "old\tOld\n";
   desk.show_gallery();
-  auto all = desk.widgets("gallery.");
-  std::erase_if(all, [](const auto& widget) { return widget.first.starts_with("gallery.picture."); });
-  for (const auto& [one, a] : all)
-    for (const auto& [other, b] : all) {
-      if (one >= other || a.max.x <= b.min.x || b.max.x <= a.min.x || a.max.y <= b.min.y || b.max.y <= a.min.y)
-        continue;
-      FAIL_CHECK(one << " overlaps " << other);
+  for (const std::string link : {"home", "on_call", "examples", "build"}) {
+    desk.click("gallery.go." + link);
+    auto all = desk.widgets("gallery.");
+    std::erase_if(all, [](const auto& widget) { return widget.first.starts_with("gallery.picture."); });
+    for (const auto& [one, a] : all) {
+      CHECK(a.max.x <= desk.widget("sheet.gallery").max.x);
+      for (const auto& [other, b] : all)
+        if (one < other && a.max.x > b.min.x && b.max.x > a.min.x && a.max.y > b.min.y && b.max.y > a.min.y)
+          FAIL_CHECK(one << " overlaps " << other);
     }
+  }
 }
 
-TEST_CASE("every system of the syllabus is two clicks from the map", "[gallery]") {
-  {
-    Visit laptop;
-    laptop.click("gallery.map");
-    for (const auto& [id, box] : laptop.widgets("gallery.chapter.")) CHECK(laptop.in_sight(id));
-  }
+TEST_CASE("every system of the syllabus is at most two clicks from the first screen", "[gallery]") {
   Visit desk(nullptr, {1280, 1600});
   for (const System& system : kSyllabus) {
     INFO(system.row);
-    desk.click("gallery.map");
-    desk.click(std::string("gallery.chapter.") + system.chapter);
+    if (!is_in_course(system.lesson)) desk.click("gallery.go.examples");
     desk.click(std::string("gallery.") + system.lesson);
     CHECK(desk.state("scenario") == system.lesson);
     desk.show_gallery();
@@ -172,21 +186,51 @@ TEST_CASE("taking the tour again clears the progress of its lessons only", "[gal
   CHECK_FALSE(page.notes["lesson/raft/leader_crash"].empty());
 }
 
-TEST_CASE("a lesson in two parts is one card, which goes on in the part where the reader stopped", "[gallery]") {
+TEST_CASE("an example opens in the workbench, its remedy has a button, and a begun lesson of it goes on", "[gallery]") {
   Visit desk;
+  desk.click("gallery.go.examples");
+  desk.click("gallery.family.kafka");
+  CHECK_FALSE(desk.in_sight("gallery.agreement/epaxos_two_orders"));
+  desk.click("gallery.kafka/jepsen_2013");
+  CHECK(desk.state("scenario") == "kafka/jepsen_2013");
+  CHECK(desk.state("reading") == "false");
+  desk.show_gallery();
+  desk.click("gallery.go.examples");
+  desk.click("gallery.kafka/jepsen_2013_cured");
+  CHECK(desk.state("scenario") == "kafka/jepsen_2013_cured");
   desk.go_to_step("kafka/jepsen_2013", kVerdict);
   desk.show_gallery();
-  CHECK_THAT(desk.app->probe("gallery"), ContainsSubstring(R"("title":"Kafka incidents","words":"1 lesson")"));
-  desk.click("gallery.map");
-  desk.click("gallery.chapter.kafka_incidents");
-  CHECK_FALSE(desk.has_widget("gallery.kafka/jepsen_2013_cured"));
-  desk.click("gallery.kafka/jepsen_2013");
-  CHECK(desk.state("scenario") == "kafka/jepsen_2013_cured");
-  desk.go_to_step("kafka/jepsen_2013_cured", kVerdict);
-  desk.show_gallery();
-  CHECK_THAT(desk.app->probe("gallery"), ContainsSubstring(R"("title":"More examples: Kafka incidents")"));
   desk.click("gallery.begin");
-  CHECK(desk.state("scenario") == "kafka/diverged_logs");
+  CHECK(desk.state("scenario") == "kafka/jepsen_2013_cured");
+}
+
+TEST_CASE("a superseded lesson is in no list, but opens by its name, and goes on once it is begun", "[gallery]") {
+  Visit desk;
+  CHECK_THAT(desk.app->probe("gallery"), !ContainsSubstring("services/retry_storm"));
+  desk.go_to_step("services/retry_storm", 1);
+  desk.go_to_step("tour/cap", 0);
+  desk.show_gallery();
+  desk.click("gallery.begin");
+  CHECK(desk.state("scenario") == "services/retry_storm");
+}
+
+TEST_CASE("a double click on Next goes one step, and a lesson with a skipped task is not done", "[gallery]") {
+  Visit desk;
+  desk.go_to_step("tour/consensus", 0);
+  const Rect next = desk.widget("lesson.next");
+  desk.move({next.max.x - 10, next.min.y + 10});
+  for (const bool down : {true, false, true, false}) {
+    ImGui::GetIO().AddMouseButtonEvent(0, down);
+    desk.rest(2);
+  }
+  desk.rest();
+  CHECK_THAT(desk.page.lesson, ContainsSubstring("Step 2 of 4"));
+  for (int step = 2; step <= 4; ++step) desk.click("lesson.next");
+  REQUIRE(desk.has_widget("lesson.on"));
+  desk.show_gallery();
+  CHECK_THAT(desk.app->probe("gallery"), !ContainsSubstring("Done."));
+  desk.click("gallery.tour/consensus");
+  CHECK_THAT(desk.page.lesson, ContainsSubstring("Step 2 of 4"));
 }
 
 TEST_CASE("the sample to draw is the shop", "[gallery]") {

@@ -8,15 +8,13 @@ namespace netsplit::gallery_test {
 
 namespace {
 
-/// The cards that are to be seen, in the order of their names.
+/// Raft's examples that are listed, in the order of their names.
 std::vector<std::string> cards(const Desk& desk) {
   constexpr std::string_view kMark = "gallery.raft/";
   std::vector<std::string> out;
   for (const auto& [id, box] : desk.widgets(std::string(kMark))) out.push_back(id.substr(kMark.size()));
   return out;
 }
-
-bool has_picture(const Desk& desk, const std::string& name) { return desk.has_widget("gallery.picture.raft/" + name); }
 
 /// Draws until all pictures that are to be seen are made.
 void wait_for_pictures(Desk& desk) {
@@ -72,39 +70,20 @@ TEST_CASE("what the run does under a sheet is not read out") {
   CHECK(desk.page.status == told);
 }
 
-TEST_CASE("a chapter has a card for each lesson and a picture of each that is seen, and then rests") {
-  Desk desk({}, nullptr, {1280, 6000});
-  desk.app->open_named("raft/steady_state");
-  desk.rest();
-  desk.pause();
-  desk.app->show("gallery");
-  desk.rest();
-  std::size_t seen = 0;
-  desk.click("gallery.map");
-  for (const char* chapter : {"gallery.chapter.consensus", "gallery.chapter.raft_in_depth"}) {
-    desk.click(chapter);
-    wait_for_pictures(desk);
-    seen += cards(desk).size();
-    for (const std::string& name : cards(desk)) {
-      INFO(name);
-      CHECK(has_picture(desk, name));
-    }
-    desk.click("gallery.back");
-  }
-  CHECK(seen == 15);
-}
-
-TEST_CASE("a chapter shows its lessons alone") {
+TEST_CASE("the examples are a list without pictures, and the course has none of them") {
   Desk desk;
   open_gallery(desk);
-  desk.click("gallery.map");
-  desk.click("gallery.chapter.cap_and_pacelc");
   CHECK(cards(desk).empty());
+  desk.click("gallery.go.examples");
+  wait_for_pictures(desk);
+  CHECK(cards(desk).size() >= 15);
   CHECK(desk.has_widget("gallery.correctness/stale_reads"));
-  desk.click("gallery.back");
-  desk.click("gallery.chapter.consensus");
-  CHECK(cards(desk).size() >= 3);
-  CHECK_FALSE(desk.has_widget("gallery.correctness/stale_reads"));
+  CHECK(desk.widgets("gallery.picture.").empty());
+  CHECK(desk.widgets("gallery.course/").empty());
+  desk.click("gallery.go.course");
+  wait_for_pictures(desk);
+  CHECK(desk.has_widget("home.diagrams.tour/consensus"));
+  CHECK_FALSE(desk.has_widget("figure.picture"));
 }
 
 TEST_CASE("what is typed is looked for in titles and lessons, in capitals or not, and drives nothing else") {
@@ -128,10 +107,10 @@ TEST_CASE("what is typed is looked for in titles and lessons, in capitals or not
 TEST_CASE("what was typed is taken back letter by letter, and nothing found says how to see all") {
   Desk desk;
   open_gallery(desk);
-  type(desk, "stretchesx");
+  type(desk, "stretchesxqzj");
   CHECK(cards(desk).empty());
   CHECK(desk.has_widget("gallery.all"));
-  desk.press(ImGuiKey_Backspace);
+  for (int i = 0; i < 4; ++i) desk.press(ImGuiKey_Backspace);
   desk.rest();
   CHECK(cards(desk) == std::vector<std::string>{"stale_lease_read"});
 }
@@ -146,27 +125,16 @@ TEST_CASE("arrows walk over the cards, each is told, Escape leaves and Enter ope
     wait_for_pictures(desk);
     desk.press(ImGuiKey_DownArrow);
     CHECK(desk.page.status.starts_with("Start here: Take the tour."));
-    // Down to the button for the map, and there to the first chapter.
-    for (const ImGuiKey key : {ImGuiKey_DownArrow, ImGuiKey_DownArrow, ImGuiKey_Enter, ImGuiKey_DownArrow}) {
+    desk.app->ask("point.tour/one_server");
+    desk.rest(6);
+    for (const ImGuiKey key : {ImGuiKey_DownArrow, ImGuiKey_RightArrow}) {
       desk.press(key);
       desk.rest();
     }
-    const std::string chapter = desk.page.status;
-    REQUIRE(chapter.ends_with(" to explore"));
-    // The focus follows into the chapter, back to its tile, and into it again.
-    for (const ImGuiKey key : {ImGuiKey_Enter, ImGuiKey_UpArrow, ImGuiKey_Enter}) {
-      desk.press(key);
-      desk.rest();
-    }
-    CHECK(desk.page.status == chapter);
-    desk.press(ImGuiKey_Enter);
-    desk.rest();
-    desk.press(ImGuiKey_RightArrow);
-    desk.rest();
     return desk.page.status;
   };
   const std::string told = walk();
-  CHECK(told.find("minutes") != std::string::npos);
+  CHECK(told.starts_with(title_of("tour/cap")));
   desk.press(ImGuiKey_Escape);
   desk.rest();
   CHECK(desk.state("sheet") == "0");
@@ -186,8 +154,7 @@ TEST_CASE("a lesson that was begun comes first on the next visit, and goes on wh
     desk.app->open_start();
     desk.rest();
     CHECK_FALSE(desk.has_widget("gallery.begin"));
-    desk.click("gallery.map");
-    desk.click("gallery.chapter.consensus");
+    desk.click("gallery.go.examples");
     desk.click("gallery.raft/steady_state");
     desk.click("lesson.begin");
     desk.rest();
@@ -222,7 +189,7 @@ TEST_CASE("what somebody wrote is the first thing in the gallery on the next vis
   again.app->open_start();
   wait_for_pictures(again);
   CHECK(again.has_widget("gallery.picture.mine/shop"));
-  CHECK(again.widget("gallery.mine/shop").max.y < again.widget("gallery.map").min.y);
+  CHECK(again.widget("gallery.mine/shop").max.y < again.widget("gallery.tour/one_server").min.y);
   CHECK(again.app->probe("gallery").find(R"("title":"My scenarios")") != std::string::npos);
   again.click("gallery.manage");
   again.rest();
@@ -238,7 +205,6 @@ TEST_CASE("a path is shown chapter by chapter, is remembered, and its next lesso
   Page page;
   Desk desk({}, &page);
   open_gallery(desk);
-  desk.click("gallery.map");
   desk.click("gallery.path.on_call");
   desk.rest();
   CHECK(page.notes["path"] == "on_call");
@@ -279,34 +245,27 @@ TEST_CASE("on a phone the cards are rows, pushing them opens nothing, and a tap 
   ImGui::GetIO().AddMouseSourceEvent(ImGuiMouseSource_TouchScreen);
   desk.app->open_start();
   desk.rest();
-  desk.app->ask("press.chapter.consensus");
-  desk.rest();
-  const Rect before = desk.widget("gallery.raft/split_votes");
+  const Rect before = desk.widget("gallery.tour/fallacies");
   CHECK(before.width() > 300);
-  CHECK(before.height() >= 40);
-  desk.drag({195, 700}, {195, 400});
-  const Rect after = desk.widget("gallery.raft/split_votes");
-  CHECK(after.min.y < before.min.y - 150);
+  CHECK(before.height() >= 44);
+  desk.drag({195, 760}, {195, 460});
+  CHECK(desk.widget("gallery.tour/fallacies").min.y < before.min.y - 150);
   CHECK(desk.state("sheet") == "1");
-  desk.click("gallery.raft/split_votes");
-  CHECK(desk.state("scenario") == "raft/split_votes");
+  desk.click("gallery.tour/fallacies");
+  CHECK(desk.state("scenario") == "tour/fallacies");
   CHECK(desk.state("sheet") == "0");
 }
 
-TEST_CASE("on a phone a finger pushes the map without choosing a chapter, and comes back to where it was") {
+TEST_CASE("from a path, the first screen comes back where it was left") {
   Desk desk({}, nullptr, {390, 844});
-  ImGui::GetIO().AddMouseSourceEvent(ImGuiMouseSource_TouchScreen);
   desk.app->open_start();
   desk.rest();
-  desk.click("gallery.map");
-  const Rect first = desk.widget("gallery.chapter.scaling_up");
-  desk.drag({first.min.x + 20, first.min.y + 20}, {first.min.x + 20, 150});
-  const float pushed = desk.widget("gallery.chapter.consensus").min.y;
-  desk.click("gallery.chapter.consensus");
-  CHECK(desk.has_widget("gallery.raft/steady_state"));
+  const float left_at = desk.scroll_to("gallery.path.interview").min.y;
+  desk.click("gallery.path.interview");
+  CHECK_FALSE(desk.has_widget("gallery.tour"));
   desk.click("gallery.back");
   desk.rest();
-  CHECK(desk.widget("gallery.chapter.consensus").min.y == pushed);
+  CHECK(desk.widget("gallery.path.interview").min.y == left_at);
 }
 
 }  // namespace netsplit::gallery_test

@@ -1,0 +1,100 @@
+#include "web/views/gallery/card_picture.h"
+
+#include <algorithm>
+#include <cassert>
+#include <utility>
+
+#include "core/lesson/figure_run.h"
+#include "core/scenario/teaching/default_diagram.h"
+#include "core/scenario/teaching/incident.h"
+#include "imgui_internal.h"
+
+namespace netsplit {
+namespace {
+
+/// The diagrams are laid out at least so wide, which is not yet a phone's layout, and then shrunk.
+constexpr float kLaidOutWidth = 480;
+
+TimelineLimits limits_of_card(const Scenario& scenario) {
+  TimelineLimits limits{scenario.limits(scenario.until)};
+  limits.max_steps = std::min<std::uint64_t>(limits.max_steps, 150'000);
+  limits.record_bytes = limits.history_bytes = 4U << 20;
+  limits.keyframe_bytes = 1U << 18;
+  return limits;
+}
+
+/// Calls `paint`, which draws from the origin, and moves what it drew into the room, at this scale.
+template <class Paint>
+void paint_scaled(ImDrawList& list, const Box& room, float scale, const Paint& paint) {
+  const ImRect visible(list.GetClipRectMin(), list.GetClipRectMax());
+  const Point size = room.size() * (1 / scale);
+  const auto placed = [&](float x, float y) { return ImVec2{room.min.x + x * scale, room.min.y + y * scale}; };
+  const float fringe = std::exchange(list._FringeScale, 1 / scale);
+  list.PushClipRect({-8, -8}, {size.x + 8, size.y + 8});
+  const int first_command = list.CmdBuffer.Size - 1;
+  const int first_vertex = list.VtxBuffer.Size;
+  paint(Box{{}, size});
+  for (int i = first_vertex; i < list.VtxBuffer.Size; ++i)
+    list.VtxBuffer[i].pos = placed(list.VtxBuffer[i].pos.x, list.VtxBuffer[i].pos.y);
+  for (int i = first_command; i < list.CmdBuffer.Size; ++i) {
+    ImVec4& clip = list.CmdBuffer[i].ClipRect;
+    ImRect moved(placed(clip.x, clip.y), placed(clip.z, clip.w));
+    moved.ClipWithFull(visible);
+    clip = moved.ToVec4();
+  }
+  list.PopClipRect();
+  list._FringeScale = fringe;
+}
+
+}  // namespace
+
+std::unique_ptr<CardPicture> CardPicture::of(const Scenario& scenario) {
+  const std::optional<LiveFigure> figure = figure_of(scenario);
+  if (!figure || !figure->picture || !figure->picture->diagrams) {
+    const auto kind = default_diagram(scenario.spec.hosts);
+    return kind ? std::make_unique<CardPicture>(scenario, picture_of(*kind), Time{}, scenario.until) : nullptr;
+  }
+  auto loaded = lesson::figure_run(scenario, *figure, lesson::first_positions(*figure));
+  auto* run = std::get_if<Scenario>(&loaded);
+  if (!run) return nullptr;
+  // The player of an incident has to find its cause, so the card shows the system before the trouble.
+  const Time end = lesson::end_of_loop(*figure, *run);
+  const Time to = incident_of(scenario) ? figure->from + (end - figure->from) / 20 : end;
+  auto card = std::make_unique<CardPicture>(std::move(*run), figure->picture, figure->from, to);
+  // Such a figure shows nothing wrong until its reader crashes a node.
+  if (const LiveFigure::Control& first = figure->controls.front(); first.kind == LiveFigure::Control::Kind::crash)
+    card->crash_ = {card->timeline_.world().find(first.label), to - (to - figure->from) / 10};
+  return card;
+}
+
+CardPicture::CardPicture(Scenario run, std::shared_ptr<const LessonPicture> picture, Time from, Time to)
+    : scenario_(std::move(run)),
+      timeline_(scenario_.spec, limits_of_card(scenario_)),
+      diagrams_(std::move(picture), scenario_, timeline_),
+      from_(from),
+      to_(to) {}
+
+bool CardPicture::advance() {
+  constexpr std::uint64_t kEventsInSlice = 200;
+  constexpr double kSecondsInSlice = 0.0005;
+  if (ready_) return true;
+  if (!timeline_.finished() && !timeline_.seek(crash_ ? crash_->at : to_, kEventsInSlice)) return false;
+  if (const auto crash = std::exchange(crash_, std::nullopt)) {
+    timeline_.act(command::Crash{crash->node});
+    return false;
+  }
+  diagrams_.follow(scenario_, timeline_, kSecondsInSlice);
+  if (!diagrams_.up_to_date()) return false;
+  live_.follow(diagrams_.picture(), scenario_, timeline_, {});
+  return ready_ = live_.up_to_date();
+}
+
+void CardPicture::paint(ImDrawList& list, const Theme& theme, const Box& room, bool withholds) const {
+  assert(ready_);
+  const Time now = timeline_.world().now();
+  paint_scaled(list, room, std::min(1.0f, room.size().x / kLaidOutWidth), [&](const Box& whole) {
+    diagrams_.paint({scenario_, timeline_, live_, now, from_, std::max(to_, now), {}, withholds}, list, theme, whole);
+  });
+}
+
+}  // namespace netsplit
