@@ -17,6 +17,7 @@ const third = join(root, "tests/promises/third_release");
 const fourth = join(root, "tests/promises/fourth_release");
 const fifth = join(root, "tests/promises/fifth_release");
 const ofFifth = (name) => readFileSync(join(fifth, name), "utf8");
+const ofSixth = (name) => readFileSync(join(root, "tests/promises/sixth_release", name), "utf8");
 const ofFourth = (name) => readFileSync(join(fourth, name), "utf8");
 const codeAndFaults = JSON.parse(ofFourth("browser_storage.json"));
 const myScenarios = readFileSync(join(second, "my-scenarios.json"), "utf8");
@@ -219,7 +220,7 @@ test("a course page with the script of the first or the fifth release speaks wit
 // change, so these tests compare only what was reached, marked and simulated.
 
 // A sample has the last row, which is the user's own if there is any.
-const rowsOfFifth = (name) => ofFifth(name).trim().split("\n").map((line) => JSON.parse(line));
+const rowsIn = (text) => text.trim().split("\n").map((line) => JSON.parse(line));
 const still = { reduced: true };
 
 /** Waits until each field that `look` returns has the value that the sample has. */
@@ -273,17 +274,18 @@ const designOf = async (page) => ({
 });
 
 for (const [kind, look] of Object.entries({ figures: figureOf, attempts: attemptOf, steps: stepOf, designs: designOf }))
-  test(`${kind} that the fifth release shared show what they did`, async (t) => {
+  test(`${kind} that the fifth and the sixth release shared show what they did`, async (t) => {
     const { page, base, errors } = await open(t, { ...still, address: false });
     const visit = async (address, stored) => {
       await page.goto(address.replace("https://example.org/", base));
       await ready(page, errors);
       await showsAsStored(page, look, stored);
     };
-    const rows = rowsOfFifth(`${kind}.jsonl`);
-    for (const row of sample(rows, 2)) await visit(row.link, row);
-    for (const row of rows.filter(({ embed }) => embed).slice(0, thorough ? Infinity : 1))
-      await visit(/src="([^"]+)"/.exec(row.embed)[1].replaceAll("&amp;", "&"), row);
+    for (const rows of [ofFifth, ofSixth].map((of) => rowsIn(of(`${kind}.jsonl`)))) {
+      for (const row of new Set(sample(rows, 2))) await visit(row.link, row);
+      for (const row of rows.filter(({ embed }) => embed).slice(0, thorough ? Infinity : 1))
+        await visit(/src="([^"]+)"/.exec(row.embed)[1].replaceAll("&amp;", "&"), row);
+    }
     assert.deepEqual(errors, []);
   });
 
@@ -336,7 +338,7 @@ test("a browser of the fifth release keeps its best downtimes, its designs and i
   const isBuiltIn = ({ scenario }) => scenario.includes("/");
   const cards = await cardsOf(page);
   for (const { scenario, downtime } of attempts) assert.equal(numberIn(cards[scenario], /downtime\D*(\d+) s/i), downtime, scenario);
-  const designs = rowsOfFifth("designs.jsonl");
+  const designs = rowsIn(ofFifth("designs.jsonl"));
   for (const design of thorough ? designs.filter(isBuiltIn) : designs.slice(0, 1)) {
     await openNamed(page, design.scenario);
     await click(page, "level.resume");
@@ -350,22 +352,50 @@ test("a browser of the fifth release keeps its best downtimes, its designs and i
   assert.deepEqual(errors, []);
 });
 
+async function savedBy(page, button) {
+  await widget(page, button, 90000);
+  const [file] = await Promise.all([page.waitForEvent("download"), click(page, button)]);
+  return readFileSync(await file.path(), "utf8");
+}
+
 test("homework that was done in the fifth release is still in its browser, and keeps its points", async (t) => {
   const { scenarios, items } = JSON.parse(ofFifth("homework_storage.json"));
   const { page, errors } = await openWithStored(t, "", scenarios, items, still);
-  const saved = async (button) => {
-    await widget(page, button, 90000);
-    const [file] = await Promise.all([page.waitForEvent("download"), click(page, button)]);
-    return readFileSync(await file.path(), "utf8");
-  };
   await page.evaluate((link) => { location.hash = link.split("#")[1]; }, ofFifth("homework.txt").trim());
   await click(page, "homework.who.0");
-  const today = await saved("homework.save");
+  const today = await savedBy(page, "homework.save");
   // One after the other, since the same result counts only once.
   for (const result of [ofFifth("homework_result.json"), today]) {
     await drop(page, { files: [textFile("ada.json", result)] });
-    assert.match(await saved("homework.csv"), /^"Ada","ada.json",2,1,1,1,1,6,15,0,0,/m);
+    assert.match(await savedBy(page, "homework.csv"), /^"Ada","ada.json",2,1,1,1,1,6,15,0,0,/m);
     await click(page, "homework.clear");
   }
+  assert.deepEqual(errors, []);
+});
+
+test("a browser of the sixth release keeps its wins, its downtimes and both versions of its code", async (t) => {
+  const { scenarios, items, attempts } = JSON.parse(ofSixth("browser_storage.json"));
+  const { page, errors } = await openWithStored(t, "", scenarios, items, still);
+  const cards = await cardsOf(page);
+  for (const { scenario, downtime } of attempts) assert.equal(numberIn(cards[scenario], /downtime\D*(\d+) s/i), downtime, scenario);
+  await openNamed(page, "challenges/grow_a_service");
+  await widget(page, "level.wins.1");
+  await openNamed(page, "exercises/echo");
+  await page.locator("#editor").getByText("/* second tab */").first().waitFor();
+  await page.evaluate(() => netsplitPage.manageOwn());
+  await page.getByRole("button", { name: "Open the copy of your code" }).click();
+  await page.locator("#editor").getByText("/* first tab */").first().waitFor();
+  assert.deepEqual(errors, []);
+});
+
+test("homework that was done in the sixth release is still in its browser, and keeps its points", async (t) => {
+  const { scenarios, items } = JSON.parse(ofSixth("homework_storage.json"));
+  const { page, errors } = await openWithStored(t, "", scenarios, items, still);
+  await page.evaluate((link) => { location.hash = link.split("#")[1]; }, ofSixth("homework.txt").trim());
+  await click(page, "homework.who.0");
+  const today = await savedBy(page, "homework.save");
+  await drop(page, { files: [textFile("old.json", ofSixth("homework_result.json"))] });
+  assert.match(await savedBy(page, "homework.csv"), /^"Ada","old.json",2,2,2,0,0,/m);
+  assert.deepEqual(JSON.parse(today).lessons, JSON.parse(ofSixth("homework_result.json")).lessons);
   assert.deepEqual(errors, []);
 });

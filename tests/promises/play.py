@@ -24,10 +24,10 @@ from pathlib import Path
 from typing import Any, TypeVar
 
 HERE = Path(__file__).resolve().parent
-RELEASES = [HERE / f"{which}_release" for which in ("first", "second", "third", "fourth", "fifth")]
-FIRST, SECOND, THIRD, FOURTH, FIFTH = RELEASES
-COMMITS = ["15911c6", "670d35ce", "4ba03376", "0830e520", "519525e5"]
-LINK_COUNTS = [169, 270, 317, 387, 396]
+RELEASES = [HERE / f"{which}_release" for which in ("first", "second", "third", "fourth", "fifth", "sixth")]
+FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH = RELEASES
+COMMITS = ["15911c6", "670d35ce", "4ba03376", "0830e520", "519525e5", "c04b5a8c"]
+LINK_COUNTS = [169, 270, 317, 387, 396, 404]
 NETSPLIT = Path(sys.argv[1]).resolve()
 THOROUGH = os.environ.get("NETSPLIT_THOROUGH") == "1"
 SHORT_RUN = 3000  # Records. To replay such a run costs little more than to start the program.
@@ -204,10 +204,10 @@ def built_in_checks(folder: Path) -> Iterator[Check]:
         yield partial(check_run, *run, list(runs[run].values()))
 
 
-def check_is_accepted(scenario: str, link: str) -> Problems:
+def check_is_accepted(scenario: str, link: str, is_hashed: bool) -> Problems:
     """promises.test.mjs checks what such a link shows."""
     answer = netsplit("open", link)
-    if answer.status not in (0, 1, 3) or "ANOTHER RUN" in answer.out:
+    if answer.status not in (0, 1, 3) or "ANOTHER RUN" in answer.out or (is_hashed and "The same run" not in answer.out):
         yield f"{scenario}: the link that the page made ends with {answer}"
 
 
@@ -220,15 +220,19 @@ def check_marks(work: dict[str, Any], marks: list[str], folder: Path) -> Problem
         yield f"{work['lesson']}: its homework had the marks {marks}, and grading ends with {answer}"
 
 
-def page_checks(release: Path, folder: Path) -> Iterator[Check]:
+def page_checks(release: Path) -> Iterator[Check]:
     """What the page made, given to the command line."""
     for design in json_lines(release / "designs.jsonl"):
         yield partial(Link(design["scenario"], design["link"]).replay, design["records_hash"])
     for name in ("figures.jsonl", "attempts.jsonl", "steps.jsonl"):
         links = [row for row in json_lines(release / name) if "#v1." in row["link"]]
-        yield from (partial(check_is_accepted, row["scenario"], row["link"]) for row in sample(links, 3))
-    marks = {name: each for name, *each in rows(release / "course_marks.txt")}
-    for work in sample(json.loads((release / "course_result.json").read_text())["lessons"], 4):
+        is_hashed = release != FIFTH and name != "steps.jsonl"
+        yield from (partial(check_is_accepted, row["scenario"], row["link"], is_hashed) for row in sample(links, 3))
+
+
+def course_checks(folder: Path) -> Iterator[Check]:
+    marks = {name: each for name, *each in rows(FIFTH / "course_marks.txt")}
+    for work in sample(json.loads((FIFTH / "course_result.json").read_text())["lessons"], 4):
         yield partial(check_marks, work, marks[work["lesson"]], folder)
 
 
@@ -319,7 +323,8 @@ def all_checks(folder: Path) -> Iterator[Check]:
     for release in since(FOURTH):
         yield from (partial(check_flags, *line.split(":")) for line in (release / "flags.txt").read_text().splitlines())
     for release in since(FIFTH):
-        yield from page_checks(release, folder)
+        yield from page_checks(release)
+    yield from course_checks(folder)
     yield partial(check_sweep, FIRST, folder, "raft/split_votes", "--seeds=1..22")
     yield partial(check_sweep, SECOND, folder, "sharding/stale_router", "--seeds=1..4", "--vary=until=8s,9s")
     yield from built_in_checks(folder)
