@@ -3,9 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/scenario/teaching/figure.h"
-#include "core/scenario/teaching/listing.h"
-#include "web/views/scene/lesson/picture_layout.h"
 #include "web/views/scene/paint/annotations.h"
 
 namespace netsplit {
@@ -91,10 +88,6 @@ Miniature::Miniature(std::shared_ptr<const Scenario> scenario)
     : scenario_(std::move(scenario)),
       timeline_(scenario_->spec, small_limits(*scenario_)),
       target_(first_fault(*scenario_)) {
-  if (const auto figure = is_in_course(scenario_->name) ? figure_of(*scenario_) : std::nullopt) {
-    if (has_own_layout(figure->picture.get())) picture_ = figure->picture;
-    target_ = figure->from + (figure->to.value_or(scenario_->until) - figure->from) / 4;
-  }
   lay_out();
   // A little later, so that the picture shows messages in flight being lost.
   if (target_) *target_ += std::clamp(typical(scenario_->spec.network.fallback.latency), us(10), ms(10));
@@ -110,13 +103,11 @@ void Miniature::gather() {
 }
 
 void Miniature::lay_out() {
-  constexpr Point kLessonStage{300, 160};
   const World& world = timeline_.world();
   std::size_t there = 0;
   for (std::size_t i = 0; i < world.nodes(); ++i) there += world.state(node_id(i)) != HostState::absent;
   if (std::exchange(nodes_, there) == there) return;
-  layout_ = picture_ ? lay_out_picture(*picture_, world, kLessonStage)
-                     : compacted(lay_out_system(world, *scenario_, kAspect), kShare);
+  layout_ = compacted(lay_out_system(world, *scenario_, kAspect), kShare);
 }
 
 bool Miniature::is_telling() const {
@@ -182,16 +173,9 @@ void paint_miniatures(std::span<PlacedMiniature> placed, const Ui& ui, Painter& 
                                .index = mini.index_,
                                .reduced_motion = !mini.played_,
                                .embed = true,
-                               .bare = true,
-                               .in_lesson = mini.picture_ != nullptr,
-                               .picture = mini.picture_};
+                               .bare = true};
     drawn[i] = std::make_unique<MiniatureParts>(context, mini.layout_, mini.standings_, mini.traffic_, mini.hovered_,
                                                 mini.used_, placed[i].pane.grown(-kMargin));
-    mini.live_.follow(mini.picture_, *mini.scenario_, mini.timeline_, mini.index_.edition());
-    if (mini.picture_) {
-      drawn[i]->picture.lesson = &mini.live_;
-      leave_out_hidden(*mini.picture_, mini.live_, drawn[i]->frame);
-    }
     paint_areas(drawn[i]->picture, canvas);
     paint_area_names(drawn[i]->picture, canvas);
     add_marks(drawn[i]->picture, painter);

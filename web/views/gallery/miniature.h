@@ -12,7 +12,7 @@ namespace netsplit {
 
 struct PlacedMiniature;
 
-/// A small picture of a scenario's system, without names. It shows the moment after the first fault, or the moment when
+/// A small picture of the nodes of a scenario that has no diagram, without names. It shows the moment after the first fault, or the moment when
 /// there is a leader. It comes from a real run, which is simulated in slices.
 class Miniature {
  public:
@@ -39,8 +39,6 @@ class Miniature {
 
   std::shared_ptr<const Scenario> scenario_;
   Timeline timeline_;
-  std::shared_ptr<const LessonPicture> picture_;  ///< null unless it is a lesson of the course
-  LivePicture live_;
   Layout layout_;
   std::optional<std::size_t> nodes_;  ///< how many existed when it was laid out
   RunIndex index_;
