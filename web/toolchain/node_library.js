@@ -6,7 +6,7 @@ mergeInto(LibraryManager.library, {
   node_isatty: function (/** @type {number} */ descriptor) { return require("tty").isatty(descriptor); },
   // Emscripten's own environment has an invented HOME.
   node_is_home: function (/** @type {number} */ path) {
-    var home = require("os").homedir();
+    const home = require("os").homedir();
     // @ts-expect-error this name, too, exists only there
     return require("fs").existsSync(home) && require("fs").realpathSync(home) === UTF8ToString(path);
   },
