@@ -49,8 +49,6 @@ TEST_CASE("a drawn part is renamed when its input is left, and not while it is t
   desk.rest();
   for (const char* id : {"top.menu", "menu.new", "new.shop"}) desk.click(id);
   desk.arrive();
-  desk.open_pane("inspector");
-  desk.show_picture("network");
   desk.click(desk.node("payments"));
   CHECK(desk.has_input("draw.title"));
   REQUIRE(desk.has_input("draw.name"));
