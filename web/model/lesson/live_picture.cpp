@@ -35,7 +35,7 @@ const lesson::ShownNode& LivePicture::of(NodeId node) const {
 }
 
 const std::optional<lesson::ShownText>& LivePicture::content_of(RecordId packet) const {
-  static const std::optional<lesson::ShownText> kUnnamed{std::in_place};
+  static const std::optional<lesson::ShownText> kUnnamed{lesson::ShownText{}};
   const auto found = contents_.find(packet);
   return found == contents_.end() ? kUnnamed : found->second;
 }
