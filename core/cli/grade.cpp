@@ -11,23 +11,24 @@
 namespace netsplit::cli {
 namespace {
 
+void add_handed_in_file(const std::string& path, std::vector<homework::HandedIn>& files) {
+  std::optional<std::string> bytes = read_file(path, homework::kLongestZip);
+  if (!bytes) return files.push_back({path, InputError{"", why_unreadable(path)}});
+  for (homework::HandedIn& each : homework::read_handed_in(path, *std::move(bytes))) files.push_back(std::move(each));
+}
+
 /// Learning platforms give each student a folder. The limits end a loop of symbolic links.
 void add_handed_in(const std::string& path, int depth, std::vector<homework::HandedIn>& files) {
   constexpr std::string_view kEveryEnding[] = {""};
   constexpr int kDeepest = 8;
   constexpr std::size_t kMostFiles = 10 * homework::kMostResults;
   const auto refuse = [&](std::string why) { files.push_back({path, InputError{"", std::move(why)}}); };
-  if (!is_folder(path)) {
-    std::optional<std::string> bytes = read_file(path, homework::kLongestZip);
-    if (!bytes) return refuse(why_unreadable(path));
-    for (homework::HandedIn& each : homework::read_handed_in(path, *std::move(bytes))) files.push_back(std::move(each));
-    return;
-  }
+  if (!is_folder(path)) return add_handed_in_file(path, files);
   if (depth == kDeepest || files.size() > kMostFiles)
     return refuse("this folder is too deep, or comes after too many files; grade it by itself");
   const FolderListing listing = list_folder(path, kEveryEnding);
   if (listing.files.empty() && listing.folders.empty()) refuse("found an empty folder, expected a homework result");
-  for (const std::string& file : listing.files) add_handed_in(file, depth + 1, files);
+  for (const std::string& file : listing.files) add_handed_in_file(file, files);
   for (const std::string& folder : listing.folders) add_handed_in(folder, depth + 1, files);
 }
 

@@ -49,7 +49,8 @@ std::vector<std::string> Grades::lesson_lines(const Student& student) const {
   std::vector<std::string> lines;
   for (std::size_t i = 0; i < lessons.size(); ++i)
     if (const Tally tally = in_lesson(student, i); tally.tasks > 0)
-      lines.push_back(fmt::format("{}: {} of {}", lessons[i].title, tally.text(), tally.tasks));
+      lines.push_back(fmt::format("{}{} {} of {}", lessons[i].title, lessons[i].title.ends_with('?') ? "" : ":",
+                                  tally.text(), tally.tasks));
   return lines;
 }
 

@@ -36,6 +36,7 @@ single a b >app.yaml
 status 1 drill app.yaml --baseline baseline.json
 says out '1 finding (and 1 known from the baseline)'
 status 2 drill app.yaml --baseline app.yaml
+one_error_line
 echo 'tolerate: 24h' >lenient.yaml
 for format in text json markdown sarif junit; do
   drill app.yaml --accept lenient.yaml --format "$format" >"$work/out" 2>"$work/err"
@@ -44,7 +45,6 @@ done
 status 1 drill app.yaml --accept lenient.yaml --baseline baseline.json
 says out 'make a new baseline'
 rm lenient.yaml
-one_error_line
 
 status 0 drill app.yaml --init
 says .netsplit-drill.yaml 'version: 2'

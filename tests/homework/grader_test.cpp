@@ -149,7 +149,7 @@ TEST_CASE("without the homework, each file is marked for what it holds, and has 
   CHECK(grades.refused.empty());
   CHECK(grades.students.at(0).marks == Marks{Mark::right, Mark::right, Mark::not_in_file, Mark::not_in_file});
   CHECK(grades.students.at(1).marks == Marks{Mark::wrong, Mark::right, Mark::missing, Mark::missing});
-  CHECK(grades.lesson_lines(grades.students[0]) == std::vector{grades.lessons[0].title + ": 2 of 2"});
+  CHECK(grades.lesson_lines(grades.students[0]) == std::vector{grades.lessons[0].title + " 2 of 2"});
   CHECK(has(grades.csv(), "\"Ada\",\"file0\",2,,,,0,0,\"\""));
 }
 
