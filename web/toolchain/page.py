@@ -118,7 +118,8 @@ def main(page: str, checkout: str, program: str, esbuild: str) -> None:
 
     texts = {name: path.read_bytes() for name, path in scenario_files(Path(checkout)).items()}
     files |= {f"scenarios/{name}.json": text for name, text in texts.items()}
-    files |= {f"scenarios/archive/{edition}/{name}.json": path.read_bytes() for edition, name, path in edition_files(Path(checkout))}
+    for edition, name, path in edition_files(Path(checkout)):
+        files[f"scenarios/archive/{edition}/{name}.json"] = path.read_bytes()
     scenarios = {name: json.loads(text) for name, text in texts.items()}
     index = [{"name": name, "title": scenario.get("title", name)} for name, scenario in scenarios.items()]
     files["scenarios/index.json"] = json.dumps(index, indent=1, ensure_ascii=False).encode() + b"\n"
