@@ -48,6 +48,7 @@ struct DrawingArguments {
   bool has_scenario = false;
 
   void add_folder(const std::string& folder, bool may_mean_more) {
+    if (is_outside_project(folder)) throw BadArgument{folder, {"", std::string(kOutsideProject)}};
     FolderListing listing = list_folder(folder, kOtherInputEndings);
     bool is_input = false;
     for (const std::string& path : listing.files) {
@@ -138,6 +139,8 @@ std::optional<DrawnInput> draw_input(const InputArguments& arguments, std::span<
       sorted.add_file(word, text_of(word));
   for (const auto& [flag, paths] : arguments.imports) sorted.has_other_files = sorted.has_other_files || !paths.empty();
   const bool is_needed = !sorted.has_other_meaning && !sorted.files.compose.empty();
+  if (is_asked && sorted.files.empty() && !outside.empty())
+    throw BadArgument{*outside.begin(), {"", std::string(kOutsideProject)}};
   if (is_asked && (sorted.files.empty() || sorted.has_scenario) &&
       std::all_of(arguments.words.begin(), arguments.words.end(), &names_input))
     throw BadArgument{arguments.words.empty() ? "--draw" : arguments.words.front(),

@@ -20,7 +20,7 @@ bool is_outside_project(const std::string& path);
 
 /// Why such a path is not read, as a clause.
 inline constexpr std::string_view kOutsideProject =
-    "it leads out of the project, so it is not read; if you trust it, run netsplit in a folder above both, or name "
-    "its real path";
+    "it leads out of the project, which is the Git repository or else the working directory, so it is not read; "
+    "copy it in, or name its real path";
 
 }  // namespace netsplit::cli

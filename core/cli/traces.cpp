@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <cstdio>
 #include <filesystem>
 #include <memory>
@@ -11,6 +12,7 @@
 #include "core/cli/files.h"
 #include "core/cli/output.h"
 #include "core/cli/program.h"
+#include "core/cli/project.h"
 #include "core/text/text_encoding.h"
 #include "core/text/yaml.h"
 #include "core/traces/collector_config.h"
@@ -83,6 +85,9 @@ traces::Analysis analyse_trace_files(const std::vector<TraceFile>& files, std::v
     }
     for (const std::string& folder : listing.folders)
       skipped.push_back(one_line(folder + ": a folder is read only if you name it", 500));
+    const auto outside = std::find_if(listing.files.begin(), listing.files.end(), &is_outside_project);
+    if (set.spans.size() == before && outside != listing.files.end())
+      throw BadTraceFile{*outside, {"", std::string(kOutsideProject)}};
     if (set.spans.size() == before)
       throw BadTraceFile{
           file.path,

@@ -73,7 +73,7 @@ printf 'version: 3\nuntil: 2s\nnodes: [{name: api, role: service}]\n' >plain.yam
 status 0 "$NETSPLIT" link plain.yaml --rules unmarked_rules.yaml
 says err 'can read your alert rules, with the strings of their queries and the values of their labels'
 for own in plain.yaml kubernetes/your_manifests exercises/echo; do
-  status 0 "$NETSPLIT" link "$own" --set /until=1s
+  status 0 "$NETSPLIT" link "$own" --set /title=Mine
   lacks 'can read' "$own"
 done
 

@@ -41,7 +41,7 @@ status 0 env -C tests "$NETSPLIT" promql test t.yml
 status 0 env -C / "$NETSPLIT" promql test "$work/repo/tests/t.yml"
 rule_files ../../outside/password
 status 2 env -C .. "$NETSPLIT" promql test repo/tests/t.yml
-says out 'leads out of the project'
+says err 'leads out of the project'
 cp ../outside/password .git/config
 rule_files ../.git/config
 refused 2 promql test tests/t.yml
@@ -54,7 +54,7 @@ for command in run link import traces 'mesh analyze' 'promql test' check; do
   # shellcheck disable=SC2086  # A command may have two words.
   for path in linked/object.yaml away away/object.yaml; do refused 2 $command "$path"; done
 done
-for command in run traces; do refused 2 "$command" linked; done
+for command in run traces import; do refused 2 "$command" linked; done
 refused 2 drill away
 refused 2 merge linked/value.json
 cp "$app" k8s

@@ -32,10 +32,10 @@ runs both_patched.yaml deployments api 2/2
 grep -q 'is repeated' err && fail "$(cat err)"
 
 # Kafka's settings are patched line by line. Brokers may share the line, but no other program.
+cp brokers.yaml with_shop.yaml
 fix brokers.yaml
 [ "$(grep -c 'UNCLEAN_LEADER_ELECTION_ENABLE: &risky "false"' brokers.yaml)" = 1 ] || fail "$(cat drill.diff)"
-sed -i 's/&risky "false"/\&risky "true"/' brokers.yaml
-printf '  shop:\n    image: example/shop:1\n    environment: {SKIP_PAYMENT: *risky}\n' >>brokers.yaml
-fix brokers.yaml
-grep -q '&risky "true"' brokers.yaml || fail "the shop has changed: $(cat drill.diff)"
+printf '  shop:\n    image: example/shop:1\n    environment: {SKIP_PAYMENT: *risky}\n' >>with_shop.yaml
+fix with_shop.yaml
+grep -q '&risky "true"' with_shop.yaml || fail "the shop has changed: $(cat drill.diff)"
 exit "$failures"

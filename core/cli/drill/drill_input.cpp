@@ -159,7 +159,7 @@ class SourceReader {
     for (const std::string& path : paths) {
       if (repository.parts.contains(path) || is_option_file(path)) continue;
       if (is_outside_project(path) && (is_folder(path) || has_ending(path, kDrillEndings)))
-        sources.unjudged.emplace(path, fmt::format("{}: {}; or add --exclude", path, kOutsideProject));
+        sources.unjudged.emplace(path, fmt::format("{}: {}, or add --exclude", path, kOutsideProject));
       else if (has_ending(path, kDrillEndings) || (has_ending(path, kOtherEndings) && is_surely_input(path)))
         add_found_file(path, is_repository);
       else if (const UnsupportedFile* kind = unsupported_file(path, {}); kind || !is_repository)
