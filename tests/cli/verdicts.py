@@ -136,6 +136,11 @@ class MissedFaults(unittest.TestCase):
         ):
             self.assertNotIn("missed_faults", report(self.script(*faults)), faults)
 
+    def test_only_a_readers_change_may_be_missing_at_its_roll_back(self):
+        for name, missed in (("#by-hand", False), ("release", True)):
+            text = scenario([service("api", "{time: 1ms}")], [f'{{at: 1s, do: roll_back, node: api, name: "{name}"}}'])
+            self.assertEqual("missed_faults" in report(text), missed, name)
+
     def test_a_second_end_of_one_fault_is_named(self):
         run = report(self.script("at: 1s, do: crash, node: s1, for: 500ms", "at: 2s, do: restart, node: s1"))
         self.assertEqual(len(run["missed_faults"]), 1)
@@ -218,10 +223,10 @@ class SlowFromTheStart(unittest.TestCase):
 
     def test_requests_that_take_far_longer_than_they_need_are_an_alarm(self):
         for said, text in {
-            "although their steps and links need about 1": scenario(
+            "although their steps and links need about 30 ms": scenario(
                 [users("servers: api, rate: 5, timeout: 10s"), service("api", "{time: 10ms}")],
                 ["{at: 0s, do: degrade, from: users, to: api, delay: 400ms}"]),
-            "although their steps and links need about 2": scenario(
+            "although their steps and links need about 40 ms": scenario(
                 [users(self.CROWD), service("api", "{do: wait, time: 20ms}", "concurrency: 1")], until="8s"),
             "spent most of that in queues": scenario(
                 [users(self.CROWD), service("api", "{do: call, to: pay}", "concurrency: 1"), node("pay", "third_party.api", "latency: 20ms")],

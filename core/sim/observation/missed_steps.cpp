@@ -124,6 +124,8 @@ bool would_miss(const Command& command, const World& world) {
 bool line_misses(std::span<const ScriptedCommand> script, std::size_t line, const World& world) {
   const ScriptedCommand& first = script[line];
   if (first.drawn || !first.command.posts.empty() || world.missed_steps().size() >= kMostMissedSteps) return false;
+  // Such a name stands for a change that a reader may have made, or not.
+  if (has_verb<command::RollBack>(first.command) && name_in(first.command).starts_with('#')) return false;
   if (line > 0 && are_one_step(script[line - 1], first)) return false;
   for (std::size_t i = line; i == line || (i < script.size() && are_one_step(first, script[i])); ++i)
     if (!would_miss(script[i].command, world)) return false;
