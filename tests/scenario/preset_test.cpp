@@ -38,7 +38,10 @@ TEST_CASE("a preset gives the same role as its options written out") {
     const auto written = find_role(preset.role)->draft();
     ReadContext context;
     read_options(std::get<JsonTree>(tree).root(), "", context, [&](Options& o) { written->options(o); });
-    CHECK((written->build() == draft_like(*find_role(preset.role), preset.product, kScenarioVersion)->build()));
+    // Reading settles the options that depend on others.
+    const auto like = draft_like(*find_role(preset.role), preset.product, kScenarioVersion);
+    read_options(std::nullopt, "", context, [&](Options& o) { like->options(o); });
+    CHECK((written->build() == like->build()));
   }
 }
 
