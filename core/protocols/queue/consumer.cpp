@@ -253,7 +253,7 @@ void Consumer::take_steps(std::uint32_t index, Outbox& out) {
   job.serial = ++calls;
   job.writes = true;
   job.operation = subject.operation != 0 ? subject.operation : message.id;
-  job.step_seed = service::seed_of_part(job.operation, 0);
+  job.step_seed = service::seed_of_part(message.id, 0);  // One operation may lead to many messages.
   job.key = subject.operation != 0 ? subject.key
             : message.group > 0    ? message.group
                                    : static_cast<std::uint32_t>(number_of(message.id));
