@@ -87,9 +87,17 @@ TEST_CASE("an edit of a YAML scenario keeps its comments, and a loaded scenario 
   CHECK(std::get<InputError>(load_scenario("version: 1\nnodes:\n\t- name: s1\n", "mine")).path == "line 3");
 }
 
-TEST_CASE("an edit that an anchor keeps out of the YAML can still be tried") {
+TEST_CASE("an edit of an anchored entry changes only that entry") {
   const ScenarioDocument document =
       document_of("version: 2\nnodes:\n- &first {name: s1, role: raft.server}\n- {<<: *first, name: s2}\n");
+  CHECK(std::get<ScenarioDocument>(document.with({Edit::set("/nodes/0/cpu/cores", 7)}))
+            .text()
+            .ends_with("- &first {name: s1, role: raft.server, cpu: {cores: 7}}\n- {role: raft.server, name: s2}\n"));
+}
+
+TEST_CASE("an edit that a comment keeps out of the YAML can still be tried") {
+  const ScenarioDocument document = document_of(
+      "version: 2\nnodes:\n- &first {name: s1, role: raft.server}\n- name: s2\n  <<:\n  # why\n  - *first\n");
   const Patch patch{Edit::set("/nodes/0/cpu/cores", 7)};
   CHECK(std::holds_alternative<InputError>(document.with(patch)));
   const Scenario tried = std::get<Scenario>(load_patched(std::get<Scenario>(load_scenario(document, "mine")), patch));
