@@ -18,7 +18,8 @@ constexpr ImVec2 kDesktop{1280, 800};
 constexpr const char* kOwnCluster =
     R"({"version": 3, "until": "20s", "nodes": [{"name": "s1..s3", "role": "raft.server"},
   {"name": "anna", "role": "kv.client", "config": {"reads": 0, "think_time": "100ms"}}],
-  "faults": [{"at": "6s", "crash": "s1"}, {"at": "6s", "crash": "s2"}, {"at": "14s", "restart": "s1"}]})";
+  "faults": [{"at": "6s", "do": "crash", "node": "s1"}, {"at": "6s", "do": "crash", "node": "s2"},
+    {"at": "14s", "do": "restart", "node": "s1"}]})";
 
 void go_to(Desk& desk, Time at) {
   desk.app->seek_to(at);

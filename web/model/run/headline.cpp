@@ -144,7 +144,8 @@ Headline headline_of(const Timeline& timeline, const Scenario& scenario, const R
   const Time now = timeline.world().now();
   const HealthAt health = health_at(*verdict.health, now);
   const RecentRequests recent = recent_requests(index, now, scenario.until);
-  const LatestMoments latest = latest_of(key_moments(timeline, scenario, index, verdict), now);
+  const std::vector<KeyMoment> moments = key_moments(timeline, scenario, index, verdict);
+  const LatestMoments latest = latest_of(moments, now);
   const std::string faults = standing_faults(timeline.world());
   const bool is_doubtful = verdict.tone == Tone::waiting || verdict.tone == Tone::bad;
   const Served since_fault = served(index, latest.command ? latest.command->at + index.bin_width() : Time{}, now);
@@ -163,8 +164,11 @@ Headline headline_of(const Timeline& timeline, const Scenario& scenario, const R
 
   const bool suffers = line.tone == Tone::waiting || line.tone == Tone::bad;
   add_sentence(line.text, faults);
-  if (faults.empty() && suffers && latest.command && !line.text.empty())
-    add_sentence(line.text, trf("At {}, {}.", short_duration(latest.command->at), tell(timeline, *latest.command)));
+  // Trouble can outlast the fault that began it. A period begins with the last good request, so a little before that fault.
+  const Time began = health.current ? std::min(now, health.current->from + scenario.until / 100) : now;
+  if (const auto trigger = latest_of(moments, began).command;
+      trigger && faults.empty() && suffers && !line.text.empty())
+    add_sentence(line.text, trf("At {}, {}.", short_duration(trigger->at), tell(timeline, *trigger)));
   if (latest.election && latest.command && latest.election->at >= latest.command->at && !faults.empty())
     add_sentence(line.text, trf("{} was elected {} later.", node_name(timeline.world(), latest.election->elected),
                                 short_duration(latest.election->at - latest.command->at)));

@@ -154,7 +154,7 @@ void draw_pending_run(const PanelContext& context, const Track& track) {
 /// Names the most important moments for which there is room, in the row that begins at `y`.
 void draw_moment_names(const PanelContext& context, const Track& track, float y) {
   constexpr std::size_t kMostNamed = 5;
-  constexpr int kMostTried = 24;
+  constexpr std::size_t kMostTried = 24;
   constexpr float kWidestName = 190;
   constexpr float kBetweenNames = 10;
   ImDrawList& out = *ImGui::GetWindowDrawList();
@@ -166,14 +166,18 @@ void draw_moment_names(const PanelContext& context, const Track& track, float y)
              return from < other.to + kBetweenNames && other.from < to + kBetweenNames;
            });
   };
-  int tried = 0;
+  std::vector<std::pair<KeyMoment, std::string>> tried;
+  for (const KeyMoment& moment : key_moments(context.timeline, context.scenario, context.index, context.verdict))
+    if (tried.size() < kMostTried && (moment.kind != KeyMoment::Kind::broken_claim || !withholds_verdict(context)))
+      tried.emplace_back(moment, tell(context.timeline, moment));
   std::vector<Time> times;
-  for (const KeyMoment& moment : key_moments(context.timeline, context.scenario, context.index, context.verdict)) {
+  // A name that has to be cut says little, so those get only the room that the others leave.
+  std::stable_partition(tried.begin(), tried.end(), [&](const auto& moment) {
+    return moment.first.kind == KeyMoment::Kind::by_hand || text_width(font, moment.second) < kWidestName;
+  });
+  for (const auto& [moment, words] : tried) {
     const bool is_broken = moment.kind == KeyMoment::Kind::broken_claim;
-    if (std::find(times.begin(), times.end(), moment.at) != times.end() || (is_broken && withholds_verdict(context)))
-      continue;
-    if (named.size() == kMostNamed || ++tried > kMostTried) break;
-    const std::string words = tell(context.timeline, moment);
+    if (named.size() == kMostNamed || std::find(times.begin(), times.end(), moment.at) != times.end()) continue;
     const float width = std::min({kWidestName, track.rect.width() / 2, text_width(font, words) + 1});
     const float x = context.ui.theme.snap(track.x(moment.at));
     // A fault's name ends at its mark if it can, which leaves the room after it to what follows from it.
