@@ -26,14 +26,38 @@ bool has_gate(const World& world, NodeId node) {
   const auto routes = facts_of<facts::GateRoute>(world, node);
   return std::any_of(routes.begin(), routes.end(),
                      [](const auto& route) { return route.breaker || !route.group.empty(); }) ||
-         !facts_of<facts::GateBucket>(world, node).empty() || !facts_of<facts::GateProxy>(world, node).empty() ||
-         !facts_of<facts::GateSampler>(world, node).empty();
+         !facts_of<facts::GateBucket>(world, node).empty() || !facts_of<facts::GateSampler>(world, node).empty();
 }
 
 /// One for each table that the roles may have. That of a table that does not exist takes no room.
 void add_tables(std::vector<DiagramSpec>& diagrams) {
   for (std::size_t i = 0; i < kMostTables; ++i)
     diagrams.push_back({.kind = DiagramKind::chart, .beside = i > 0, .table = TableChoice{i}});
+}
+
+/// What each client gets, or all together if they are many, and a lane for each of a few servers.
+ChartSpec chart_of_nodes(std::span<const HostSpec> hosts) {
+  constexpr std::ptrdiff_t kMostClients = 4;
+  constexpr std::ptrdiff_t kMostServers = 6;
+  const std::ptrdiff_t clients = std::count_if(hosts.begin(), hosts.end(), only_asks);
+  const bool has_lanes = std::ssize(hosts) - clients <= kMostServers;
+  ChartSpec chart{.title = "Requests a second"};
+  const auto add = [&](ChartSeries::Form form, const std::string& node, const char* text, Tone tone,
+                       const char* value) {
+    chart.series.push_back({form, {RecordKind::note, {}, node, {}, {text, {}, {}, {}, tone}}, value, node});
+  };
+  const auto add_requests = [&](const std::string& client) {
+    add(ChartSeries::Form::rate, client, "served", Tone::active, "requests/served");
+    add(ChartSeries::Form::rate, client, "failed", Tone::waiting, "requests/failed");
+    if (!has_lanes) add(ChartSeries::Form::faults, {}, "fault", Tone::bad, "");
+    chart.series.back().row = client;
+  };
+  if (clients == 0 || clients > kMostClients) add_requests({});
+  for (const HostSpec& host : hosts)
+    if (clients <= kMostClients && only_asks(host)) add_requests(host.name);
+  for (const HostSpec& host : hosts)
+    if (has_lanes && !only_asks(host)) add(ChartSeries::Form::faults, host.name, "fault", Tone::bad, "");
+  return chart;
 }
 
 DiagramSpec chart_of(const LessonPicture::Card& card) {
@@ -81,11 +105,18 @@ std::optional<DiagramKind> default_diagram(std::span<const HostSpec> hosts) {
 std::vector<DiagramSpec> with_companions(const PictureDiagrams& diagrams, const World& start) {
   std::vector<DiagramSpec> all = diagrams.all;
   if (!diagrams.has_companions) return all;
-  for (std::size_t i = 0; all.back().kind == DiagramKind::queue && i < start.nodes(); ++i)
-    if (has_gate(start, node_id(i))) all.push_back({DiagramKind::gate});
+  const DiagramKind kind = all.front().kind;
+  bool has_gates = false;
+  for (std::size_t i = 0; kind == DiagramKind::queue && i < start.nodes(); ++i) {
+    // In a mesh, the proxies are the subject.
+    if (!facts_of<facts::GateProxy>(start, node_id(i)).empty()) return {{DiagramKind::gate}};
+    has_gates = has_gates || has_gate(start, node_id(i));
+  }
+  if (has_gates) all.push_back({DiagramKind::gate});
+  if (kind == DiagramKind::chart) all.clear();
   // Other diagrams already show what their families' tables would.
-  if (all.front().kind == DiagramKind::boxes || all.front().kind == DiagramKind::chart) add_tables(all);
-  if (all.front().kind == DiagramKind::chart) std::rotate(all.begin(), all.begin() + 1, all.end());
+  if (kind == DiagramKind::boxes || kind == DiagramKind::chart) add_tables(all);
+  if (kind == DiagramKind::chart) all.push_back({.kind = kind, .chart = chart_of_nodes(start.hosts())});
   return all;
 }
 

@@ -423,7 +423,7 @@ TEST_CASE("The stage shows the pools of a lesson about them, also in an embed an
     const Desk desk(lesson.c_str(), size, ms(5000));
     CHECK(desk.shows("stage.value.api.pool 10/10"));
     CHECK(desk.shows("stage.queue.api"));
-    CHECK_FALSE(desk.shows("stage.queue.new_api"));
+    CHECK_FALSE(desk.shows("stage.value.new_api.pool 10/10"));
   }
 }
 

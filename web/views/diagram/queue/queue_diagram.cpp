@@ -86,19 +86,20 @@ class Painter {
   }
 
   void paint_links(const Station& station) {
-    constexpr std::uint32_t kMostStrands = 32;
+    // Among many stations, a line for each connection would hide who calls whom.
+    const std::uint32_t most_strands = layout_.stations.size() <= 8 ? 32 : 0;
     for (const NodeId callee : station.callees) {
       const Station* to = layout_.find(callee);
       if (!to || to == &station) continue;
       const bool is_cut = moment_.world().network().is_cut(station.node, callee);
       const Stroke stroke{is_cut ? canvas_.tone(Tone::bad) : canvas_.tint(canvas_.colours().faint, 0.7f), 1.25f,
                           is_cut};
-      const bool is_pool = station.capacity.peer == callee && station.capacity.slots <= kMostStrands;
+      const bool is_pool = station.capacity.peer == callee && station.capacity.slots <= most_strands;
       for (std::uint32_t n = 0; is_pool && n < station.capacity.slots; ++n)
         canvas_.curve(strand(station, n, *to), stroke);
       if (!is_pool) canvas_.curve(way_between(station, *to), stroke);
     }
-    if (station.is_card() || station.capacity.slots > kMostStrands || !subject_.shows("calls")) return;
+    if (station.is_card() || station.capacity.slots > most_strands || !subject_.shows("calls")) return;
     for (const PlacedToken* placed : tokens_at(station, Stage::working))
       if (const Station* to = layout_.find(placed->state.awaits))
         canvas_.curve(strand(station, placed->state.slot, *to), {placed->look.colour, 1.5f});

@@ -54,7 +54,7 @@ class Painter {
  public:
   Painter(const Table& table, Canvas& canvas) : table_(table), canvas_(canvas), note_(note_lines(table, canvas)) {
     constexpr float kLeastPitch = 14;
-    constexpr float kMostPitch = 32;
+    constexpr float kMostPitch = 24;
     const Point room = canvas.room().size();
     // In a low room the note goes first, and then the first rows.
     const auto fitting = static_cast<std::size_t>(room.y / kLeastPitch);
@@ -62,7 +62,8 @@ class Painter {
     if (other_lines(table) + rows_ + note_.size() > fitting) note_.clear();
     const auto lines = static_cast<float>(std::max<std::size_t>(1, other_lines(table) + rows_ + note_.size()));
     pitch_ = std::min(kMostPitch, room.y / lines);
-    box_ = box_around(canvas.room().centre(), {std::min(room.x, kWidestTable), pitch_ * lines});
+    const Point margin{std::max(0.0f, room.x - kWidestTable) / 2, 0};
+    box_ = {canvas.room().min + margin, canvas.room().max - margin};
     if (pitch_ < 22 || width_of(table, column_widths(table, canvas, type_)) > box_.size().x) type_ = kSmall;
     place_columns();
   }
