@@ -65,9 +65,10 @@ float Gallery::draw_invitation(const PanelContext& context, ImVec2 at, float wid
                                 {std::min(width, is_large ? 470.0f : 300.0f), 200}, p.text, headline,
                                 is_large ? 42.0f : 30.0f);
   at.y += 12;
-  at.y += draw_wrapped(
-      &out, context.phone ? context.fonts().regular14 : context.fonts().regular17, at, std::min(width, 400.0f), p.muted,
-      tr("Raft, Kafka, Kubernetes and more run in this page. Crash a server, cut a cable, and rewind."));
+  // tidy: allow family, because visitors look for these names
+  const char* pitch = tr("Raft, Kafka, Kubernetes and more run in this page. Crash a server, cut a cable, and rewind.");
+  at.y += draw_wrapped(&out, context.phone ? context.fonts().regular14 : context.fonts().regular17, at,
+                       std::min(width, 400.0f), p.muted, pitch);
   at.y += context.phone ? 14.0f : 24.0f;
   const std::vector<std::size_t>& lessons = groups_.front().entries;
   const bool fresh = tour_ && tour_->why == Recommendation::Why::start;

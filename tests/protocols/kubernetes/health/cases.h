@@ -9,6 +9,7 @@
 #include "core/protocols/kubernetes/manifests/importer.h"
 #include "core/scenario/document/document.h"
 #include "core/search/trial.h"
+#include "tests/scenario_file.h"
 
 // The scenarios and manifests in cases/, each of which has one common mistake.
 namespace netsplit::kubernetes::cases {
@@ -25,7 +26,7 @@ inline Datum default_cluster() { return constant_datum(text_of("scenarios/kubern
 inline Scenario load_case(const std::string& name, std::vector<Setting> settings = {}) {
   const bool built_in = name.find('.') == std::string::npos;
   std::string text =
-      text_of(built_in ? "scenarios/kubernetes/" + name + ".json" : "tests/protocols/kubernetes/health/cases/" + name);
+      built_in ? scenario_on_disk("kubernetes/" + name) : text_of("tests/protocols/kubernetes/health/cases/" + name);
   if (name.ends_with(".yaml"))
     text = printed(std::get<Imported>(import_file(kManifestImporter, default_cluster(), text)).scenario);
   // A lesson would refuse a shorter run.
