@@ -287,7 +287,8 @@ def check_command(status: str, *words: str) -> Problems:
 
 def promised_parts(value: object, place: str = "") -> Iterator[str]:
     """Each field with its type, or with its value if that is stable. The entries of a list share one place."""
-    if place.rpartition("/")[2] in STABLE_FIELDS:
+    are_sentences = place == "/verdict" and isinstance(value, list)
+    if place.rpartition("/")[2] in STABLE_FIELDS and not are_sentences:
         yield f"{place} = {json.dumps(value)}"
     elif isinstance(value, dict):
         for key, inner in value.items():
