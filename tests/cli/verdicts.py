@@ -1,4 +1,4 @@
-"""No false all-clear and no false alarm: retries, faults that hit nothing, objectives, snapshots and slow starts. verdicts.sh runs it."""
+"""Verdicts on retries, faults that hit nothing, objectives, snapshots and slow starts. verdicts.sh runs it."""
 import json
 import os
 import re
@@ -79,15 +79,18 @@ class Retries(unittest.TestCase):
 
     def test_other_calls_of_a_request_are_drawn_on_their_own(self):
         for steps in ("{do: call, to: app, times: 2}", "{do: call, to: app}, {do: call, to: app}"):
-            share = self.failed_share(users("servers: web, rate: 50, attempts: 4"), service("web", steps), service("app", self.WRITE))
+            retrying = users("servers: web, rate: 50, attempts: 4")
+            share = self.failed_share(retrying, service("web", steps), service("app", self.WRITE))
             self.assertAlmostEqual(share, 0.19, delta=0.04)
 
     def test_a_retry_does_cure_errors(self):
-        self.assertLess(self.failed_share(users("servers: app, rate: 50, attempts: 4"), service("app", "{time: 1ms, errors: 0.1}")), 0.01)
+        flaky = service("app", "{time: 1ms, errors: 0.1}")
+        self.assertLess(self.failed_share(users("servers: app, rate: 50, attempts: 4"), flaky), 0.01)
 
 
 class MissedFaults(unittest.TestCase):
-    NODES = (node("s1..s3", "raft.server", "prevote: false"), node("c", "kv.client"), "{name: spare, role: kv.client, absent: true}")
+    NODES = (node("s1..s3", "raft.server", "prevote: false"), node("c", "kv.client"),
+             "{name: spare, role: kv.client, absent: true}")
 
     def script(self, *faults):
         return scenario(self.NODES, [f"{{{fault}}}" for fault in faults], until="3s", version=2)
@@ -146,20 +149,22 @@ class MissedFaults(unittest.TestCase):
         self.assertEqual(len(run["missed_faults"]), 1)
 
     def test_many_are_counted(self):
-        self.assertEqual(report(self.script("at: 1s, every: 1ms, times: 10, do: heal"))["missed_faults"][3:], ["7 more did nothing."])
+        run = report(self.script("at: 1s, every: 1ms, times: 10, do: heal"))
+        self.assertEqual(run["missed_faults"][3:], ["7 more did nothing."])
 
 
 class Objectives(unittest.TestCase):
     def claim(self, moment=""):
+        objective = f"{{name: Nobody Reaches Term 1, field: {{name: term, node: s1{moment}}}, at_most: 0}}"
         return scenario([node("s1..s3", "raft.server", "prevote: false")], until="50ms", version=2,
-                        more=f"expect: {{objectives: [{{name: Nobody Reaches Term 1, field: {{name: term, node: s1{moment}}}, at_most: 0}}]}}")
+                        more=f"expect: {{objectives: [{objective}]}}")
 
     def test_a_search_names_what_it_does_not_judge(self):
         answer = netsplit("explore", self.claim(), "--faults=timeout=1")
         self.assertEqual(answer.returncode, 3)
         self.assertIn("not an all-clear. Not judged: Nobody Reaches Term 1.", words(answer))
-        findings = json.loads(netsplit("explore", self.claim(), "--faults=timeout=1", "--format=json").stdout)["assessment"]["findings"]
-        self.assertEqual(findings, [{"rule": "claim-unknown", "claim": "Nobody Reaches Term 1"}])
+        search = json.loads(netsplit("explore", self.claim(), "--faults=timeout=1", "--format=json").stdout)
+        self.assertEqual(search["assessment"]["findings"], [{"rule": "claim-unknown", "claim": "Nobody Reaches Term 1"}])
 
     def test_until_moves_the_end(self):
         self.assertEqual(netsplit("run", self.claim()).returncode, 0)
@@ -174,7 +179,8 @@ class Objectives(unittest.TestCase):
 class Snapshots(unittest.TestCase):
     def snapshot(self, **members):
         accounts = [node(name, "snapshot.account", f"members: [{to}], pace: 5ms") for name, to in members.items()]
-        return scenario(accounts, ["{at: 100ms, every: 200ms, times: 4, do: tell, node: a, request: {take_snapshot: {}}}"], until="1s",
+        snapshots = "{at: 100ms, every: 200ms, times: 4, do: tell, node: a, request: {take_snapshot: {}}}"
+        return scenario(accounts, [snapshots], until="1s",
                         more="network: {default: {fifo: true, latency: {uniform: [5ms, 20ms]}}}", version=2)
 
     def test_markers_find_all_money_on_any_strongly_connected_graph(self):
@@ -214,8 +220,10 @@ class SlowFromTheStart(unittest.TestCase):
         asking = users("servers: api, rate: 5, timeout: 10s")
         for case, text in {
             "links": scenario([asking, service("api", "{time: 1ms}")], more="network: {default: {latency: 900ms}}"),
-            "provider": scenario([asking, service("api", "{do: call, to: pay, timeout: 9s}"), node("pay", "third_party.api", "latency: 2s")]),
-            "callee": scenario([asking, service("api", "{do: call, to: back, timeout: 9s}"), service("back", "{do: wait, time: 2s}")]),
+            "provider": scenario([asking, service("api", "{do: call, to: pay, timeout: 9s}"),
+                                  node("pay", "third_party.api", "latency: 2s")]),
+            "callee": scenario([asking, service("api", "{do: call, to: back, timeout: 9s}"),
+                                service("back", "{do: wait, time: 2s}")]),
             "most requests": scenario([asking, service("api", "{do: wait, time: 1s}, {do: wait, time: 1s, chance: 0.6}")]),
         }.items():
             with self.subTest(case):
@@ -229,8 +237,8 @@ class SlowFromTheStart(unittest.TestCase):
             "although their steps and links need about 40 ms": scenario(
                 [users(self.CROWD), service("api", "{do: wait, time: 20ms}", "concurrency: 1")], until="8s"),
             "spent most of that in queues": scenario(
-                [users(self.CROWD), service("api", "{do: call, to: pay}", "concurrency: 1"), node("pay", "third_party.api", "latency: 20ms")],
-                until="8s"),
+                [users(self.CROWD), service("api", "{do: call, to: pay}", "concurrency: 1"),
+                 node("pay", "third_party.api", "latency: 20ms")], until="8s"),
         }.items():
             for command in ("run", "why"):
                 with self.subTest(said=said, command=command):
