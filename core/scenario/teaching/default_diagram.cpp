@@ -37,10 +37,10 @@ void add_tables(std::vector<DiagramSpec>& diagrams) {
 
 /// What each client gets, or all together if they are many, and a lane for each of a few servers.
 ChartSpec chart_of_nodes(std::span<const HostSpec> hosts) {
-  constexpr std::ptrdiff_t kMostClients = 4;
   constexpr std::ptrdiff_t kMostServers = 6;
   const std::ptrdiff_t clients = std::count_if(hosts.begin(), hosts.end(), only_asks);
   const bool has_lanes = std::ssize(hosts) - clients <= kMostServers;
+  const std::ptrdiff_t most_clients = has_lanes ? 4 : 9;
   ChartSpec chart{.title = "Requests a second"};
   const auto add = [&](ChartSeries::Form form, const std::string& node, const char* text, Tone tone,
                        const char* value) {
@@ -52,9 +52,9 @@ ChartSpec chart_of_nodes(std::span<const HostSpec> hosts) {
     if (!has_lanes) add(ChartSeries::Form::faults, {}, "fault", Tone::bad, "");
     chart.series.back().row = client;
   };
-  if (clients == 0 || clients > kMostClients) add_requests({});
+  if (clients == 0 || clients > most_clients) add_requests({});
   for (const HostSpec& host : hosts)
-    if (clients <= kMostClients && only_asks(host)) add_requests(host.name);
+    if (clients <= most_clients && only_asks(host)) add_requests(host.name);
   for (const HostSpec& host : hosts)
     if (has_lanes && !only_asks(host)) add(ChartSeries::Form::faults, host.name, "fault", Tone::bad, "");
   return chart;

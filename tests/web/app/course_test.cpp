@@ -54,7 +54,15 @@ struct Screen {
   bool embed = false;
 };
 
-void check_step(Desk& desk, const LessonStep& step, const Screen& screen) {
+/// Its logs or its pods stand under its nodes.
+bool has_contents(const Scenario& scenario, const LessonStep& step) {
+  if (step.picture && step.picture->shape != LessonPicture::Shape::automatic) return false;
+  return std::any_of(scenario.spec.hosts.begin(), scenario.spec.hosts.end(), [](const HostSpec& host) {
+    return host.role_name == "kafka.broker" || host.role_name.starts_with("kubernetes.");
+  });
+}
+
+void check_step(Desk& desk, const Scenario& scenario, const LessonStep& step, const Screen& screen) {
   const std::map<std::string, Rect> all = desk.widgets();
   const Rect window{{0, 0}, screen.size};
   CHECK(contains(window, all.at("lesson.next")));
@@ -63,7 +71,8 @@ void check_step(Desk& desk, const LessonStep& step, const Screen& screen) {
   const Rect picture = all.at(all.contains("pane.stage") ? "pane.stage" : "pane.large");
   CHECK(picture.height() >= 200);
   if (step.view.starts_with("stage")) CHECK((!all.contains("pane.lower") && !all.contains("pane.inspector")));
-  const bool has_diagrams = step.view == "stage/logs" || (step.picture && step.picture->diagrams);
+  const bool has_diagrams =
+      step.view == "stage/logs" || (step.picture && step.picture->diagrams) || has_contents(scenario, step);
   if (all.contains("pane.stage")) CHECK(all.contains("diagram") == has_diagrams);
   for (const std::string& id : task_of(step)) {
     INFO(id);
@@ -145,7 +154,7 @@ TEST_CASE("at every step of every lesson, one scrolling text leads to the questi
         desk.frame();
         desk.app->seek_to(Time{});  // The layout does not depend on the moment, and simulating would take minutes.
         desk.rest(screen.size.x < kPhoneWidth ? 4 : 3);
-        check_step(desk, scenario.lesson->steps[i], screen);
+        check_step(desk, scenario, scenario.lesson->steps[i], screen);
       }
     }
   }

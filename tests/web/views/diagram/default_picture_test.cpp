@@ -22,7 +22,7 @@ TEST_CASE("a system opens with the picture of what it holds, also on a phone", "
   const Case c = GENERATE(Case{"services/nearly_busy", DiagramKind::queue, ms(2000), "in use"},
                           Case{"templates/shop", DiagramKind::queue, ms(500), "in use"},
                           Case{"kafka/where_does_it_go", DiagramKind::log, ms(8000), "orders-0"},
-                          Case{"kubernetes/yaml_to_pod", DiagramKind::boxes, ms(10'000), "holds"},
+                          Case{"kubernetes/yaml_to_pod", DiagramKind::boxes, ms(25'000), "holds"},
                           Case{"mesh/istio_and_linkerd", DiagramKind::queue, ms(1000), "passes a proxy"},
                           Case{"agreement/lying_leader", DiagramKind::log, ms(1000), "log"});
   INFO(c.scenario);

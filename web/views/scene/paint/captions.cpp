@@ -33,7 +33,9 @@ void add_pool(const World& world, NodeId node, Caption& caption) {
   const RoleEntry* role = find_role(world.host(node).role_name);
   FullestPool pools;
   if (role && role->workflows && role->resources) role->resources(world.role(node), pools);
-  if (const auto& pool = pools.found)
+  // Among many nodes there is room only for a pool that has run dry.
+  constexpr std::size_t kMostNodesWithPools = 12;
+  if (const auto& pool = pools.found; pool && (pool->waiting > 0 || world.nodes() <= kMostNodesWithPools))
     caption.gauges.push_back({trf("pool {}/{}", std::llround(pool->in_use), std::llround(pool->capacity)),
                               pool->waiting > 0                ? Tone::bad
                               : pool->in_use >= pool->capacity ? Tone::waiting
