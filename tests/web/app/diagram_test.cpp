@@ -57,6 +57,7 @@ TEST_CASE("a click in a figure crashes any node, its link keeps that, and a seco
   CHECK(desk.standing("user") == user);
   CHECK(desk.standing("db2") == "down");
   CHECK(desk.state("notice").find("another") == std::string::npos);
+  ImGui::GetIO().AddMouseSourceEvent(ImGuiMouseSource_Mouse);
   desk.click("diagram.node.user");
   settle(desk);
   CHECK((desk.standing("user") == "down") != (user == "down"));
@@ -183,11 +184,11 @@ TEST_CASE("a screen reader gets the home screen's figure in words") {
   Desk desk;
   desk.app->open_start();
   desk.rest(20);
-  CHECK_THAT(desk.page.home_figure,
-             ContainsSubstring("Three servers agree") && ContainsSubstring("db1 (leader, term 1)"));
-  desk.click("diagram.node.db1");
+  CHECK_THAT(desk.page.home_figure, ContainsSubstring("Three servers agree") && ContainsSubstring("db1 (crashed)") &&
+                                        ContainsSubstring("db2 (leader, term 2)"));
+  desk.click("diagram.node.db3");
   desk.rest(20);
-  CHECK_THAT(desk.page.home_figure, ContainsSubstring("db1 (crashed)"));
+  CHECK_THAT(desk.page.home_figure, ContainsSubstring("db3 (crashed)"));
   desk.app->ask("press.figure.control1");
   desk.rest(20);
   CHECK_THAT(desk.page.home_figure, ContainsSubstring("db2 (crashed)"));

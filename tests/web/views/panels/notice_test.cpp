@@ -16,7 +16,7 @@ bool inside(const Rect& inner, const Rect& outer) {
 }  // namespace
 
 TEST_CASE("A notice lies in a part of the stage where nothing is") {
-  const Panes panes = arrange_panes({1280, 800}, {});
+  const Panes panes = arrange_panes({1280, 800}, {.lesson = true, .inspector = true, .lower = true});
   const ImVec2 size{300, 80};
   const float middle = (panes.stage.min.x + panes.stage.max.x) / 2;
   // A node in the middle above, and names on the left.
@@ -29,14 +29,14 @@ TEST_CASE("A notice lies in a part of the stage where nothing is") {
 }
 
 TEST_CASE("On a phone whose stage is full, a notice lies over the lower pane") {
-  const Panes panes = arrange_panes({390, 844}, {});
+  const Panes panes = arrange_panes({390, 844}, {.lesson = true, .inspector = true, .lower = true});
   const std::vector<Box> taken{box_of(panes.stage)};
   const Rect place = place_notice({366, 90}, panes, taken);
   CHECK(inside(place, panes.lower));
 }
 
 TEST_CASE("Over the lower pane a notice covers what matters least there") {
-  const Panes panes = arrange_panes({1280, 800}, {});
+  const Panes panes = arrange_panes({1280, 800}, {.lesson = true, .inspector = true, .lower = true});
   const std::vector<Box> stage{box_of(panes.stage)};
   const Rect& lower = panes.lower;
   const auto list = [&](float end) { return Box{{lower.min.x, lower.min.y}, {590, end}}; };
@@ -54,7 +54,7 @@ TEST_CASE("Over the lower pane a notice covers what matters least there") {
 }
 
 TEST_CASE("Without a lower pane a notice lies over the inspector") {
-  const Panes panes = arrange_panes({1280, 800}, {.lower = false});
+  const Panes panes = arrange_panes({1280, 800}, {.lesson = true, .inspector = true});
   const std::vector<Box> taken{box_of(panes.stage)};
   CHECK(inside(place_notice({290, 90}, panes, taken), panes.inspector));
 }
@@ -63,7 +63,7 @@ TEST_CASE("A notice of any height leaves the transport and the top bar free") {
   for (const ImVec2 window : {ImVec2{1280, 800}, ImVec2{1024, 600}, ImVec2{390, 844}, ImVec2{320, 568}})
     for (const bool lower : {true, false})
       for (const float height : {50.0f, 200.0f, 320.0f, 900.0f}) {
-        const Panes panes = arrange_panes(window, {.lower = lower});
+        const Panes panes = arrange_panes(window, {.lesson = true, .inspector = true, .lower = lower});
         const std::vector<Box> taken{box_of(panes.stage)};
         const Rect place = place_notice({304, height}, panes, taken);
         INFO(window.x << " by " << window.y << ", notice " << height);
