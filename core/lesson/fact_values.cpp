@@ -31,8 +31,20 @@ std::int64_t sum_of(const World& world, NodeId only, const Count& count) {
   return sum;
 }
 
+/// An empty `workload` stands for all.
+std::int64_t ready_tenants(const World& world, NodeId node, std::string_view workload) {
+  return sum_of<facts::Hosting>(world, node, [&](const facts::Hosting& machine, NodeId at) {
+    const auto serves = [&](const facts::Tenant& tenant) {
+      return (tenant.state == facts::Tenant::State::ready || tenant.state == facts::Tenant::State::premature) &&
+             (workload.empty() || tenant.workload == workload) && !is_off(world.state(at)) && machine.trouble.empty();
+    };
+    return std::count_if(machine.tenants.begin(), machine.tenants.end(), serves);
+  });
+}
+
 /// The entries that each group of readers has still to read. While no member reads a log, the group stands where the next one will begin.
-std::int64_t lag_in(const World& world) {
+/// Nothing while no node tells of such a log, as just after a restart.
+std::optional<std::int64_t> lag_in(const World& world) {
   using Group = std::tuple<std::string, std::string, NodeId>;  // Its log, its name, and a reader that has no group.
   std::map<std::string, std::uint64_t> ends;
   for_facts<facts::LogCopy>(
@@ -48,7 +60,11 @@ std::int64_t lag_in(const World& world) {
     if (members.try_emplace(group, node).first->second == node) positions[group] = reader.next;
   });
   std::uint64_t lag = 0;
-  for (const auto& [group, next] : positions) lag += std::max(ends[std::get<0>(group)], next) - next;
+  for (const auto& [group, next] : positions) {
+    const auto end = ends.find(std::get<0>(group));
+    if (end == ends.end()) return std::nullopt;
+    lag += std::max(end->second, next) - next;
+  }
   return static_cast<std::int64_t>(lag);
 }
 
@@ -56,19 +72,17 @@ std::int64_t lag_in(const World& world) {
 
 std::optional<std::int64_t> count_facts(const World& world, NodeId node, std::string_view name) {
   using facts::Hosting;
-  const auto ready = [&](const Hosting& machine, NodeId at) {
-    const auto serves = [&](const facts::Tenant& tenant) {
-      return (tenant.state == facts::Tenant::State::ready || tenant.state == facts::Tenant::State::premature) &&
-             !is_off(world.state(at)) && machine.trouble.empty();
-    };
-    return std::count_if(machine.tenants.begin(), machine.tenants.end(), serves);
-  };
-  if (name == "ready") return sum_of<Hosting>(world, node, ready);
+  if (name == "ready") return ready_tenants(world, node, {});
+  if (name == "unserved")
+    return sum_of<facts::DesiredState>(world, node, [&](const facts::DesiredState& desired, NodeId) {
+      return std::count_if(desired.workloads.begin(), desired.workloads.end(),
+                           [&](const facts::Workload& each) { return ready_tenants(world, kNobody, each.name) == 0; });
+    });
   if (name == "tenants")
     return sum_of<Hosting>(world, node, [](const Hosting& machine, NodeId) { return machine.tenants.size(); });
   if (name == "pending")
     return sum_of<facts::DesiredState>(world, node, [](const auto& desired, NodeId) { return desired.pending.size(); });
-  if (name == "entries")
+  if (name == "entries" && sum_of<facts::LogCopy>(world, node, [](const auto&, NodeId) { return 1; }) > 0)
     return sum_of<facts::LogCopy>(world, node, [](const auto& copy, NodeId) {
       return copy.end - (copy.entries.empty() ? copy.end : std::min<std::uint64_t>(copy.entries.front().position, 1));
     });

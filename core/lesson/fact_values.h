@@ -7,7 +7,7 @@
 
 namespace netsplit::lesson {
 
-/// Counts what a diagram draws, from the facts that it draws it from: `ready`, `tenants`, `pending`, `entries`, `lag` or `locked`.
+/// Counts what a diagram draws, from the facts that it draws it from: `ready`, `tenants`, `pending`, `unserved`, `entries`, `lag` or `locked`.
 /// kNobody stands for all nodes. Nothing for any other name.
 std::optional<std::int64_t> count_facts(const World& world, NodeId node, std::string_view name);
 

@@ -201,14 +201,15 @@ TEST_CASE("the home screen's figure breaks at a click, and asks for no frames ou
     desk.app->set_reduced_motion(reduced);
     desk.app->open_start();
     desk.rest();
-    desk.click("figure.control0");
-    desk.idle(8);
-    CHECK_THAT(numbers(desk), ContainsSubstring("Servers down: 1"));
+    desk.click("diagram.node.db3");
+    desk.idle(1);
+    CHECK_FALSE(desk.widgets("diagram.mark.db3: crashed").empty());
     CHECK(desk.state("commands") == "0");
+    for (int i = 0; i < 2000 && reduced && desk.state("resting") != "true"; ++i) desk.frame();
     CHECK(desk.app->wants_frame(desk.seconds + 1) == !reduced);
     wheel(desk, middle(desk.widget("figure.picture")), -8);
     desk.move({0, 0});
-    desk.idle(20);
+    for (int i = 0; i < 2000 && desk.state("resting") != "true"; ++i) desk.frame();
     CHECK_FALSE(desk.has_widget("figure.picture"));
     CHECK_FALSE(desk.app->wants_frame(desk.seconds + 1));
   }

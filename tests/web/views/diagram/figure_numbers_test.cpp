@@ -40,7 +40,8 @@ std::int64_t sum_in(const std::string& words, const std::regex& pattern) {
   return sum;
 }
 
-std::optional<std::int64_t> number_in(const std::string& text) {
+std::optional<std::int64_t> number_in(std::string text) {
+  std::erase(text, ',');
   const std::size_t digit = text.find_first_of("0123456789");
   return digit == std::string::npos ? std::nullopt : std::optional(std::stoll(text.substr(digit)));
 }
@@ -80,8 +81,12 @@ class Reader {
   bool holds(const Rule& rule, const std::string& text, const std::string& before, const std::string& drawn) const {
     if (rule.kind == "total") return number_in(text) && number_in(text) >= number_in(before);
     if (rule.kind == "remainder") return number_in(text) && (before.empty() || number_in(text) <= number_in(before));
+    // A node that has only just restarted may not tell yet what the picture still remembers.
+    if ((rule.kind == "sum" || rule.kind == "marks") && text == "–") return easel_.timeline().world().now() < easel_.to;
     if (rule.kind == "sum") return number_in(text) == sum_in(easel_.said(), rule.pattern);
+    if (rule.kind == "marks") return number_in(text) == sum_in(drawn, rule.pattern);
     if (rule.kind == "word") return std::regex_match(text, rule.pattern) || drawn.find(text) != std::string::npos;
+    if (rule.kind == "settled") return before.empty() || text == before || std::regex_match(before, rule.pattern);
     return rule.kind == "measurement" && (number_in(text) || !number_in(before));
   }
 
