@@ -228,7 +228,7 @@ TEST_CASE(
   desk.page.notes["mine"] = "shop\tMy shop\n";
   desk.app->open({.scenario = "mine/shpo"});
   CHECK(has(desk.state("notice"), R"(did you mean "mine/shop"?)"));
-  CHECK_FALSE(desk.app->open_named("nothing/like/any/of/these"));
+  CHECK_FALSE(desk.app->open_named("nothing_like_any_of_these"));
   CHECK_FALSE(has(desk.state("notice"), "did you mean"));
 }
 

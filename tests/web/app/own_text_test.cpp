@@ -69,15 +69,16 @@ TEST_CASE("YAML keeps its comments through edits of the picture, other runs and 
     desk.rest();
     REQUIRE(desk.has_widget("figure.picture"));
   }
+  desk.rest();
   ask("draw.begin");
-  desk.clicks({"part.api", "draw.add.cache", "part.api"});
+  desk.clicks({"part.api", "draw.add.service", "part.api"});
   const std::string before = desk.text();
   desk.enter("setting./nodes/1/config/steps/0/time", "12");
   desk.wait_for_change(before);
   CHECK_THAT(stored, StartsWith("# The shop, as we run it.\n"));
   CHECK_THAT(stored, ContainsSubstring("- name: users  # Measured in May.\n"));
   CHECK_THAT(stored, ContainsSubstring("- time: 12ms  # The median.\n"));
-  CHECK_THAT(stored, ContainsSubstring("cache"));
+  CHECK_THAT(stored, ContainsSubstring("name: api2"));
   ask("save");
   CHECK(shelf.saved["shop.yaml"] == stored);
 
