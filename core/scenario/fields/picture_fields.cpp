@@ -122,8 +122,7 @@ void card_fields(Fields& f, PictureCard& card) {
   f.text("node", card.node, kLongestPictureName, "The node that has the table, and the fields of the note.");
   f.text("table", card.table, kLongestPictureName, "Table: its name in the inspector.");
   f.texts("columns", card.columns, "Table: the columns that are shown.");
-  f.integer("lines", card.lines, 1, kMostCardRows,
-            "Ledger and table: how many of the last lines are shown. Ring: its height in lines.");
+  f.integer("lines", card.lines, 1, kMostCardRows, "Ledger and table: how many of the last lines are shown.");
   f.flag("compare", card.compares, "Values and log: marks what differs from the first row.");
   f.duration("from", card.from, {}, kLongest, "Ledger and chart: the first moment that counts.");
   f.moment("to", card.to, "Ledger and chart: the last one.");
@@ -218,7 +217,7 @@ void picture_fields(Fields& f, LessonPicture& picture) {
   appended_list(f, "callouts", picture.callouts, kMostCards, callout_fields, "Sentences that point at nodes.");
   appended_list(f, "words", picture.words, kMostPictureItems, picture_word_fields,
                 "The lesson's words for those of the roles.");
-  f.flag("gauges", picture.gauges, "Keeps the workbench's queues, clocks and rings of answers at the nodes.");
+  f.flag("gauges", picture.gauges, "Keeps the workbench's queues, clocks and values at the nodes.");
   f.flag("exhibits", picture.exhibits, "Keeps the tables that a family shows by itself.");
   if (!f.reading()) return;
   own_first(picture.messages, messages);
