@@ -43,7 +43,7 @@ async function openShop(t, options, nodes = 3, pods = 9) {
   await opened.page.evaluate(() => netsplitPage.probe("state").playing && netsplitPage.call("netsplit_ask", "play"));
   // The request toggles in the next frame, so a click on top of it would start the run again.
   await until(opened.page, (s) => !s.playing && !s.seeking, "standing still");
-  await showPicture(opened.page, "network");
+  await showPicture(opened.page, "diagram");
   await showTab(opened.page, "kubectl");
   await seek(opened.page, 50);
   return opened;

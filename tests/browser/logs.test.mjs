@@ -21,13 +21,12 @@ test("each replica has a row, which selects its node, and the text view tells it
   assert.deepEqual(await logs(), []);
   await drop(page, { files: [textFile("logs.json", scenario)] });
   await page.waitForFunction(() => document.getElementById("mirror").textContent.includes("b3"));
-  await showPicture(page, "network");
+  await showPicture(page, "diagram");
   await page.evaluate(() => netsplitPage.call("netsplit_ask", "seek.8000000000"));
   await until(page, (s) => s.time_ns === 8e9, "the moment");
   await widget(page, "diagram.text.orders-1");
   assert.ok((await logs()).some((id) => id.includes("of orders-0 on b")));
   await click(page, "diagram.node.b2");
-  await page.keyboard.press("Escape");
   await until(page, (s) => s.selection === 1, "the selection");
   await page.waitForFunction(() => document.getElementById("mirror").textContent.includes("Selected: b2"));
   await screenshot(page, "logs");
