@@ -9,6 +9,8 @@
 #include <filesystem>
 #include <utility>
 
+#include "core/cli/project.h"
+
 namespace netsplit::cli {
 namespace {
 
@@ -67,6 +69,12 @@ class TemporaryFile {
   fs::path path_;
 };
 
+/// A stranger's repository may hold a link under the name that an output usually has.
+std::optional<InputError> refusal_to_follow(const std::string& path) {
+  if (!leaves_own_project(path, link_target(path).string())) return std::nullopt;
+  return InputError{"", "it leads out of the project, so it is not written; remove the link, or name its real path"};
+}
+
 std::optional<InputError> refusal_to_replace(const std::string& path, const OutputKind& kind) {
   constexpr std::size_t kStartBytes = 8192;
   if (std::error_code unknown; !fs::exists(path, unknown)) return std::nullopt;
@@ -85,6 +93,7 @@ std::optional<InputError> refusal_to_replace(const std::string& path, const Outp
 
 std::optional<InputError> check_output(const std::string& path, const OutputKind& kind) {
   if (is_stream(path)) return std::nullopt;
+  if (auto refusal = refusal_to_follow(path)) return refusal;
   if (auto refusal = refusal_to_replace(path, kind)) return refusal;
   if (const TemporaryFile probe(link_target(path).parent_path()); !probe.file) return last_write_error();
   return std::nullopt;
@@ -97,6 +106,7 @@ Expected<File> write_output(const std::string& path, const OutputKind& kind,
     if (!stream || !fill(stream.get()) || std::fflush(stream.get()) != 0) return last_write_error();
     return stream;
   }
+  if (auto refusal = refusal_to_follow(path)) return *std::move(refusal);
   const fs::path target = link_target(path);
   TemporaryFile temporary(target.parent_path());
   if (!temporary.file) return last_write_error();
@@ -116,6 +126,7 @@ std::optional<InputError> write_output(const std::string& path, const OutputKind
 
 Expected<File> open_journal(const std::string& path) {
   if (is_stream(path)) return cannot_write("it must be a regular file, which can be read again");
+  if (auto refusal = refusal_to_follow(path)) return *std::move(refusal);
   if (auto refusal = refusal_to_replace(path, kKnownFile)) return *std::move(refusal);
   const int descriptor = ::open(path.c_str(), O_RDWR | O_CREAT, 0666);
   File file(descriptor < 0 ? nullptr : fdopen(descriptor, "r+b"), &std::fclose);

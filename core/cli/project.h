@@ -18,7 +18,10 @@ void open_project_of(const std::string& typed);
 /// Whether the path, with all symbolic links followed, is in no open project. The path need not exist.
 bool is_outside_project(const std::string& path);
 
-/// Why such a path is not read, as a clause.
+/// Whether an output lies in a repository or the working directory by its name, and outside it by `target`, where its links end.
+bool leaves_own_project(const std::string& output, const std::string& target);
+
+/// Why a path outside the project is not read, as a clause.
 inline constexpr std::string_view kOutsideProject =
     "it leads out of the project, which is the Git repository or else the working directory, so it is not read; "
     "copy it in, or name its real path";

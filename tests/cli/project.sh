@@ -67,7 +67,12 @@ refused 3 drill --seeds 1 k8s --fix ../drill.diff
 status 0 "$NETSPLIT" drill --seeds 1 k8s --exclude 'more*'
 ln -s ../outside/password .netsplit-drill.yaml
 refused 2 drill k8s/web.yaml
-rm .netsplit-drill.yaml
+ln -sf ../outside/new .netsplit-drill.yaml
+refused 2 drill k8s/web.yaml --init
+mv .netsplit-drill.yaml drill.diff
+refused 2 drill k8s/web.yaml --fix drill.diff
+refused 2 sweep raft/steady_state --seeds 1 --out away/new
+[ ! -e ../outside/new ] || fail "a file was written outside the project"
 ln -s k8s inside
 status 0 "$NETSPLIT" run inside/web.yaml --until 1s
 status 0 "$NETSPLIT" run <(cat "$app") --until 1s
