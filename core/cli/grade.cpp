@@ -79,6 +79,8 @@ void say_grades(const homework::Grades& grades) {
     say("\n{} ({})\n", student.result.student, student.file);
     for (const std::string& note : student.notes) say("  {}\n", note);
   }
+  if (!grades.refused.empty()) say("\nNot graded\n");
+  for (const auto& refused : grades.refused) say("  {}\n", refused.file);
   const std::vector<std::string> hardest = grades.hardest_questions();
   if (!hardest.empty()) say("\nMost often wrong\n");
   for (const std::string& line : hardest) say("  {}\n", line);

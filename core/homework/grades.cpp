@@ -102,6 +102,11 @@ std::string Grades::csv() const {
     text += assignment ? fmt::format(",{},{}", all.right, all.tasks) : ",,";
     text += fmt::format(",{},{},{}\r\n", all.unchecked, all.false_claims, csv_text(notes));
   }
+  const auto add_ungraded = [&](const std::string& file, const std::string& why) {
+    text += fmt::format(",{}{},,,,,{}\r\n", csv_text(file), std::string(lessons.size(), ','), csv_text(why));
+  };
+  for (const RefusedFile& each : refused) add_ungraded(each.file, "Not graded: " + each.error.line());
+  for (const RepeatedFile& each : repeated) add_ungraded(each.file, each.sentence());
   // Excel reads UTF-8 only after a byte order mark.
   const bool ascii = std::all_of(text.begin(), text.end(), [](char c) { return static_cast<unsigned char>(c) < 0x80; });
   return ascii ? text : "\xef\xbb\xbf" + text;

@@ -45,6 +45,12 @@ done
 status 1 drill app.yaml --accept lenient.yaml --baseline baseline.json
 says out 'make a new baseline'
 rm lenient.yaml
+mkdir parted
+single a >parted/a.yaml
+single b >parted/b.yaml
+status 1 drill parted --exclude b.yaml
+says out '--exclude leaves out 1: parted/b.yaml.'
+rm -r parted
 
 status 0 drill app.yaml --init
 says .netsplit-drill.yaml 'version: 2'

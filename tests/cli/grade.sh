@@ -67,6 +67,7 @@ for bad in cut.json other.json missing.json; do
   status 2 "$NETSPLIT" grade "$work/$bad" "$ada" --homework "$link"
   one_error_line
   says err "$bad"
+  says out "$bad"
   says out Ada
 done
 status 2 "$NETSPLIT" grade "$ada" --homework ''

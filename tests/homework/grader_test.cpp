@@ -134,6 +134,7 @@ TEST_CASE("results of another homework are refused, and the others are graded", 
   other.work.push_back({"raft/leader_crash"});
   const Grades grades = graded({other, honest("Ada"), honest("Bob")}, Assignment{"Week 3", {kName}});
   CHECK(grades.students.size() == 2);
+  CHECK(has(grades.csv(), "\r\n,\"file0\",,,,,,\"Not graded: "));
   CHECK(has(grades.refused.at(0).error.message, "it also has raft/leader_crash"));
   CHECK(has(graded({honest()}, other.assignment()).refused.at(0).error.message, "it lacks raft/leader_crash"));
   const Grades by_link = graded({honest()}, Assignment{"Week 4", {kName}});
@@ -147,6 +148,7 @@ TEST_CASE("without the homework, each file is marked for what it holds, and has 
   longer.work.insert(longer.work.begin(), {"course/paxos"});
   const Grades grades = graded({honest("Ada"), longer}, {}, 10'000);
   CHECK(grades.refused.empty());
+  CHECK(graded({honest("Ada"), honest("Bob")}).students.at(1).notes.empty());
   CHECK(grades.students.at(0).marks == Marks{Mark::right, Mark::right, Mark::not_in_file, Mark::not_in_file});
   CHECK(grades.students.at(1).marks == Marks{Mark::wrong, Mark::right, Mark::missing, Mark::missing});
   CHECK(grades.lesson_lines(grades.students[0]) == std::vector{grades.lessons[0].title + " 2 of 2"});
@@ -162,7 +164,8 @@ TEST_CASE("the same result counts once, and is named", "[homework]") {
 }
 
 TEST_CASE("two results with one name, and identical results, are pointed out", "[homework]") {
-  const Grades grades = graded({honest("Ada"), result_of("ada ", 0, goal_by("a1")), honest("Bob")});
+  const Grades grades =
+      graded({honest("Ada"), result_of("ada ", 0, goal_by("a1")), honest("Bob")}, honest().assignment());
   CHECK(grades.students[1].notes == std::vector<std::string>{"Another result has the same name: file0."});
   CHECK(grades.students[2].notes == std::vector<std::string>{"All answers and commands are the same as in file0."});
 }
@@ -173,7 +176,7 @@ TEST_CASE("a copy is pointed out, whatever was edited that the student did not d
   copy.work[0].answers.push_back({0, 0, "", false});
   copy.work[0].goals[0].text_hash = copy.work[0].tasks = "0";
   ++copy.work[0].goals[0].events;
-  const std::vector<std::string> notes = graded({honest(), copy}).students[1].notes;
+  const std::vector<std::string> notes = graded({honest(), copy}, copy.assignment()).students[1].notes;
   REQUIRE(notes.size() == 2);
   CHECK(notes[0] == "All answers and commands are the same as in file0.");
   CHECK(notes[1].ends_with("or edited the file."));

@@ -100,15 +100,18 @@ bool configures_a_tool(std::string_view text) {
 
 /// A folder's own files come before those of the folders in it.
 void list_files(const std::string& folder, int depth, std::span<const std::string> excludes,
-                std::vector<std::string>& paths) {
+                std::vector<std::string>& paths, std::vector<std::string>& excluded) {
   const FolderListing listing = list_folder(folder, kAnyEnding);
   for (const std::string& path : listing.files)
-    if (!is_excluded(path, excludes)) paths.push_back(std::filesystem::path(path).lexically_normal().generic_string());
+    (is_excluded(path, excludes) ? excluded : paths)
+        .push_back(std::filesystem::path(path).lexically_normal().generic_string());
   if (!listing.folders.empty() && depth == kDeepestFolder)
     throw BadDrillInput{folder, {"", fmt::format("found folders more than {} deep, expected fewer", kDeepestFolder)}};
   for (const std::string& inner : listing.folders)
-    if (!is_excluded(inner, excludes) && !inner.ends_with("/node_modules"))
-      list_files(inner, depth + 1, excludes, paths);
+    if (is_excluded(inner, excludes))
+      excluded.push_back(std::filesystem::path(inner).lexically_normal().generic_string() + '/');
+    else if (!inner.ends_with("/node_modules"))
+      list_files(inner, depth + 1, excludes, paths, excluded);
 }
 
 class SourceReader {
@@ -119,6 +122,7 @@ class SourceReader {
   std::vector<std::string> left_out;
   std::vector<std::string> encrypted;
   std::vector<std::string> unlisted;
+  std::vector<std::string> excluded;
   bool has_repository = false;
   std::vector<std::string> notes;
   std::optional<BadDrillInput> unsupported;  ///< The first file that was left out and is of a well-known kind.
@@ -147,7 +151,7 @@ class SourceReader {
  private:
   void add_folder(const std::string& folder) {
     std::vector<std::string> paths;
-    list_files(folder, 0, request_.excludes, paths);
+    list_files(folder, 0, request_.excludes, paths, excluded);
     const Repository repository = find_deployable_sets(paths, request_.render);
     for (const auto& [path, target] : repository.namespaces) sources.namespaces[name_in_reports(path)] = target;
     const bool is_repository = path_exists(folder + "/.git") || !list_folder(folder, {}).folders.empty();
@@ -304,6 +308,10 @@ std::optional<drill::Sources> read_drill_sources(const DrillRequest& request, st
     warnings.push_back(one_line(fmt::format("These files are encrypted, and are taken to hold only Secrets: {}.",
                                             fmt::join(reader.encrypted, ", ")),
                                 request.verbose ? 20'000 : 300));
+  if (!reader.excluded.empty())
+    warnings.push_back(
+        one_line(fmt::format("--exclude leaves out {}: {}.", reader.excluded.size(), fmt::join(reader.excluded, ", ")),
+                 request.verbose ? 20'000 : 300));
   if (!reader.unlisted.empty())
     warnings.push_back(fmt::format("These files are left out, because no kustomization lists them: {}.",
                                    fmt::join(reader.unlisted, ", ")));

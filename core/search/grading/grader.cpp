@@ -143,7 +143,9 @@ void Grader::point_out_twins() {
       student.notes.emplace_back("This result has no name.");
     else if (namesake)
       student.notes.push_back(fmt::format("Another result has the same name: {}.", namesake->file));
-    if (twin) student.notes.push_back(fmt::format("All answers and commands are the same as in {}.", twin->file));
+    // Without the homework, the files may not even be of one class.
+    if (twin && grades_.assignment)
+      student.notes.push_back(fmt::format("All answers and commands are the same as in {}.", twin->file));
   }
 }
 

@@ -204,7 +204,8 @@ TEST_CASE("a student's work outlasts the visit, and is graded beside a bad file"
   CHECK_FALSE(teacher.has_widget("homework.tab.list"));
   REQUIRE(teacher.app->files().open_anything(page.saved.at("homework-ada.json"), "again.json"));
   teacher.rest();
-  CHECK(csv_of(teacher) == table);
+  CHECK(csv_of(teacher) ==
+        table + ",\"again.json\",,,,,,\"again.json is the same result as ada.json, and counts once.\"\r\n");
   teacher.click("homework.clear");
   CHECK(teacher.has_widget("homework.drop"));
 }
@@ -225,7 +226,7 @@ TEST_CASE("a teacher's table survives a reload, and its totals are of the homewo
     desk.rest();
     table = std::exchange(page.saved.at("homework-Week-3.csv"), {});
     CHECK(has(table, "\"ada.json\",2,2,2,0,0,"));
-    CHECK_FALSE(has(table, "eve.json"));
+    CHECK(has(table, "\"eve.json\",,,,,,\"Not graded: "));
   }
   Desk desk({}, &page);
   REQUIRE(desk.app->open_link('#' + page.hash));
