@@ -88,6 +88,8 @@ std::optional<std::int64_t> count_facts(const World& world, NodeId node, std::st
     });
   if (name == "locked")
     return sum_of<facts::Voter>(world, node, [](const auto& voter, NodeId) { return voter.locked; });
+  if (name == "committed")
+    return sum_of<facts::Voter>(world, node, [](const auto& voter, NodeId) { return voter.tone == Tone::good; });
   if (name == "lag") return lag_in(world);
   return std::nullopt;
 }

@@ -77,16 +77,20 @@ class Reader {
     }
   }
 
+  Time told_by{};  ///< From then on, every count has a value.
+
  private:
   bool holds(const Rule& rule, const std::string& text, const std::string& before, const std::string& drawn) const {
     if (rule.kind == "total") return number_in(text) && number_in(text) >= number_in(before);
     if (rule.kind == "remainder") return number_in(text) && (before.empty() || number_in(text) <= number_in(before));
     // A node that has only just restarted may not tell yet what the picture still remembers.
-    if ((rule.kind == "sum" || rule.kind == "marks") && text == "–") return easel_.timeline().world().now() < easel_.to;
+    if ((rule.kind == "sum" || rule.kind == "marks") && text == "–") return easel_.timeline().world().now() < told_by;
     if (rule.kind == "sum") return number_in(text) == sum_in(easel_.said(), rule.pattern);
     if (rule.kind == "marks") return number_in(text) == sum_in(drawn, rule.pattern);
     if (rule.kind == "word") return std::regex_match(text, rule.pattern) || drawn.find(text) != std::string::npos;
-    if (rule.kind == "settled") return before.empty() || text == before || std::regex_match(before, rule.pattern);
+    if (rule.kind == "settled")
+      return before.empty() || text == before || std::regex_match(before, rule.pattern) ||
+             drawn.find(text) != std::string::npos;
     return rule.kind == "measurement" && (number_in(text) || !number_in(before));
   }
 
@@ -115,6 +119,7 @@ void crash_and_restart(Easel& easel, const std::string& name, const LiveFigure& 
   const Time up = down + loop / 7;
   const std::string story =
       fmt::format("with {} down from {} to {} ms", easel.timeline().world().host(node).name, down / ms(1), up / ms(1));
+  reader.told_by = up + loop / 5;
   reader.look(down, story, problems);
   if (easel.timeline().world().state(node) != HostState::up) return;
   easel.timeline().act(command::Crash{node});

@@ -39,7 +39,7 @@ TEST_CASE("a double click on a part's bin adds nothing from the list that takes 
   desk.move({bin.min.x + 8, bin.min.y + 8});
   for (const bool down : {true, false, true, false}) {
     ImGui::GetIO().AddMouseButtonEvent(0, down);
-    desk.rest(3);
+    desk.rest(2);
   }
   desk.rest(20);
   CHECK(desk.widgets("part.price.").size() == parts - 1);
@@ -54,9 +54,7 @@ TEST_CASE("two services keep their names when both get more machines", "[design]
 
 TEST_CASE("Escape closes a menu of the drawing", "[design]") {
   Sketch desk;
-  desk.clicks({"draw.add.zone"});
-  desk.press(ImGuiKey_Escape);
-  desk.clicks({"draw.frames"});
+  desk.clicks({"design.cost"});
   REQUIRE(ImGui::IsPopupOpen("", ImGuiPopupFlags_AnyPopup));
   desk.press(ImGuiKey_Escape);
   CHECK_FALSE(ImGui::IsPopupOpen("", ImGuiPopupFlags_AnyPopup));

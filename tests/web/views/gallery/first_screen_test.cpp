@@ -205,11 +205,10 @@ TEST_CASE("an example opens in the workbench, its remedy has a button, and a beg
 }
 
 TEST_CASE("a superseded lesson is in no list, but opens by its name, and goes on once it is begun", "[gallery]") {
-  Visit desk;
-  CHECK_THAT(desk.app->probe("gallery"), !ContainsSubstring("services/retry_storm"));
-  desk.go_to_step("services/retry_storm", 1);
-  desk.go_to_step("tour/cap", 0);
-  desk.show_gallery();
+  Page page;
+  Visit(&page).go_to_step("services/retry_storm", 1);
+  Visit desk(&page);
+  CHECK_THAT(desk.read("gallery", "/sections"), !ContainsSubstring("services/retry_storm"));
   desk.click("gallery.begin");
   CHECK(desk.state("scenario") == "services/retry_storm");
 }
