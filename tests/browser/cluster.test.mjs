@@ -84,7 +84,7 @@ test("pods are on the stage and in the table, follow the time, and are described
   assert.equal((await state(page)).playing, false, "the spaces were for the line");
   await page.locator("#mirror", { hasText: /db\s+2\/2/ }).waitFor({ state: "attached" });
   await click(page, "console.Nodes");
-  for (const key of ["Shift+F6", "ArrowDown", "ArrowDown", "Enter", "ArrowDown", "Enter"]) {
+  for (const key of ["Shift+F6", "Shift+F6", "ArrowDown", "ArrowDown", "Enter", "ArrowDown", "Enter"]) {
     await page.keyboard.press(key, { delay: 60 });
     await settle(page);
   }

@@ -31,7 +31,7 @@ test("manifests and routes that are dropped together open the graph, and the key
   await click(page, "mesh.page.requests");
   // Backwards into the last pane, and past its tabs into the view, and past the graph to a request.
   const tabs = (count) => Array(count).fill("Tab");
-  for (const key of ["Shift+F6", ...tabs(14), "Enter", ...tabs(16), "Enter"]) {
+  for (const key of ["Shift+F6", "Shift+F6", ...tabs(14), "Enter", ...tabs(16), "Enter"]) {
     await page.keyboard.press(key, { delay: 20 });
     await settle(page);
   }

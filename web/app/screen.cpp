@@ -316,7 +316,7 @@ void Screen::draw_stage(const PanelContext& context, Rect rect, const Frame& fra
                        .pointed = context.pointed ? context.pointed->shown : kNobody,
                        .chain = stage_picture(context) ? nullptr : chain_mark(context),
                        .speed = context.playback.speed(),
-                       .has_verb_bar = !options_.embed && !choice_.reading && !choice_.drawing && !frame.bare};
+                       .has_verb_bar = !options_.embed && !choice_.reading && !choice_.drawing};
     choose_diagram(context, stage);
     if (stage.chain) chain_words_ = stage.chain->in_words(context.world());
     shows_cards_ = stage.picture && !stage.picture->cards.empty();
@@ -327,7 +327,7 @@ void Screen::draw_stage(const PanelContext& context, Rect rect, const Frame& fra
       rect.min.y = draw_way_to_parts(context, rect);
     parts_ ? parts_->draw(context, stage, rect, commands) : stage_.draw(stage, rect.min, rect.max, commands);
     if (!parts_ && stage_.diagram_input().seek) context.ask(request::Seek{*stage_.diagram_input().seek});
-    if (stage.has_verb_bar)
+    if (stage.has_verb_bar && !frame.bare)
       verbs_.draw(context, stage,
                   {.room = {{rect.min.x, rect.min.y}, {rect.max.x, rect.max.y}},
                    .taken = parts_ ? parts_->taken() : stage_.taken(),

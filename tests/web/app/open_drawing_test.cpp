@@ -30,6 +30,7 @@ struct DropDesk : design_test::Designer {
 
   void drop(const std::string& text, const char* name) {
     REQUIRE(app->files().open_anything(text, name));
+    arrive();
     rest();
   }
 

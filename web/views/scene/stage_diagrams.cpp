@@ -74,8 +74,8 @@ void Stage::Scene::draw_side(const StageContext& context) {
   constexpr float kLeastForNodes = 150;
   constexpr float kLeastWidthForBoth = 560;
   const LessonPicture* picture = context.picture.get();
-  const bool has_tables =
-      picture ? picture->exhibits && !picture->diagrams : context.strip || context.in_lesson || context.embed;
+  const bool has_tables = picture ? picture->exhibits && !picture->diagrams
+                                  : context.strip || context.in_lesson || context.embed || context.has_verb_bar;
   if (const std::pair wanted{context.picture, has_tables}; std::exchange(side_made_for, wanted) != wanted)
     side_picture =
         side_picture_of(picture ? std::span(picture->cards) : std::span<const LessonPicture::Card>(), has_tables);

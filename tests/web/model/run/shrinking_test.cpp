@@ -13,6 +13,7 @@ bool has(const std::string& text, std::string_view words) { return text.find(wor
 void play_whole(Desk& desk, std::string_view name) {
   desk.app->open_named(name);
   desk.pause();
+  desk.open_pane("lesson");
   desk.run_to(1);
 }
 

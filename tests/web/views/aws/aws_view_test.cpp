@@ -107,7 +107,7 @@ TEST_CASE("the keyboard walks, folds and selects in the tree", "[aws view]") {
   const auto rows = [&] { return std::stoi(desk.read("view", "/rows")); };
   const int unfolded = rows();
   desk.click("aws.page.tree");
-  desk.press({ImGuiMod_Shift, ImGuiKey_F6});
+  for (int i = 0; i < 2; ++i) desk.press({ImGuiMod_Shift, ImGuiKey_F6});  // The foot bar comes last.
   const auto is_in_tree = [] {
     const ImGuiWindow* window = ImGui::GetCurrentContext()->NavWindow;
     return window && std::string_view(window->Name).find("aws.0") != std::string_view::npos;

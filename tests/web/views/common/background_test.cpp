@@ -126,6 +126,7 @@ TEST_CASE("Votes, requests and entries are no background, although a heartbeat h
 TEST_CASE("The event list hides heartbeats until they are asked for", "[picture]") {
   Desk desk;
   desk.app->files().open_anything(scenario_of(R"({"name": "s1..s3", "role": "raft.server"})"), "idle.json");
+  desk.open_pane("lower");
   desk.app->seek_to(ms(5000));
   desk.arrive();
   const auto listed = [&] {
