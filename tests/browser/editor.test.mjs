@@ -194,7 +194,7 @@ test("typing that was undone is redone, also after the picture's undo", async (t
   await page.keyboard.press("Control+z");
   await page.keyboard.press("Control+z");
   await count(2);
-  await page.keyboard.press("Control+Shift+z");
+  await page.keyboard.press("Control+Shift+Z");
   await count(3);
   await page.keyboard.press("Control+y");
   assert.equal(await text(page), "nodes: [unfinished");
