@@ -14,6 +14,8 @@ namespace {
 
 /// The diagrams are laid out at least so wide, which is not yet a phone's layout, and then shrunk.
 constexpr float kLaidOutWidth = 480;
+/// In a narrower room, words would only be specks.
+constexpr float kLeastWidthForWords = 190;
 
 TimelineLimits limits_of_card(const Scenario& scenario) {
   TimelineLimits limits{scenario.limits(scenario.until)};
@@ -46,6 +48,20 @@ void paint_scaled(ImDrawList& list, const Box& room, float scale, const Paint& p
   list._FringeScale = fringe;
 }
 
+/// The player of an incident has to find its cause. So its card shows the system before the first fault, and without a chart.
+std::unique_ptr<CardPicture> before_trouble(Scenario run, const LiveFigure& figure) {
+  constexpr Duration kWarmUp = ms(1000);
+  Time to = std::max(figure.from, kWarmUp);
+  for (const ScriptedCommand& fault : run.spec.script)
+    if (fault.at > kWarmUp) to = std::min(to, fault.at - ms(1));
+  auto picture = std::make_shared<LessonPicture>(*figure.picture);
+  auto diagrams = std::make_shared<PictureDiagrams>(*picture->diagrams);
+  diagrams->all.resize(1);
+  diagrams->all.front().from = diagrams->all.front().to = std::nullopt;
+  picture->diagrams = std::move(diagrams);
+  return std::make_unique<CardPicture>(std::move(run), std::move(picture), Time{}, to);
+}
+
 }  // namespace
 
 std::unique_ptr<CardPicture> CardPicture::of(const Scenario& scenario) {
@@ -57,9 +73,8 @@ std::unique_ptr<CardPicture> CardPicture::of(const Scenario& scenario) {
   auto loaded = lesson::figure_run(scenario, *figure, lesson::first_positions(*figure));
   auto* run = std::get_if<Scenario>(&loaded);
   if (!run) return nullptr;
-  // The player of an incident has to find its cause, so the card shows the system before the trouble.
-  const Time end = lesson::end_of_loop(*figure, *run);
-  const Time to = incident_of(scenario) ? figure->from + (end - figure->from) / 20 : end;
+  if (incident_of(scenario)) return before_trouble(std::move(*run), *figure);
+  const Time to = lesson::end_of_loop(*figure, *run);
   auto card = std::make_unique<CardPicture>(std::move(*run), figure->picture, figure->from, to);
   // Such a figure shows nothing wrong until its reader crashes a node.
   if (const LiveFigure::Control& first = figure->controls.front(); first.kind == LiveFigure::Control::Kind::crash)
@@ -93,7 +108,8 @@ void CardPicture::paint(ImDrawList& list, const Theme& theme, const Box& room, b
   assert(ready_);
   const Time now = timeline_.world().now();
   paint_scaled(list, room, std::min(1.0f, room.size().x / kLaidOutWidth), [&](const Box& whole) {
-    diagrams_.paint({scenario_, timeline_, live_, now, from_, std::max(to_, now), {}, withholds}, list, theme, whole);
+    diagrams_.paint({scenario_, timeline_, live_, now, from_, std::max(to_, now), {}, withholds}, list, theme, whole,
+                    room.size().x >= kLeastWidthForWords);
   });
 }
 

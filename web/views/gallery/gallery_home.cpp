@@ -62,7 +62,7 @@ float Gallery::draw_invitation(const PanelContext& context, ImVec2 at, float wid
   const bool is_large = width >= 440;
   const char* headline = tr("Learn distributed systems by breaking them.");
   at.y += card_look::draw_lines(is_large ? headline_font() : context.fonts().semibold22, at,
-                                {std::min(width, is_large ? 470.0f : 300.0f), 200}, p.text, headline,
+                                {std::min(width, is_large ? 430.0f : 300.0f), 200}, p.text, headline,
                                 is_large ? 42.0f : 30.0f);
   at.y += 12;
   // tidy: allow family, because visitors look for these names

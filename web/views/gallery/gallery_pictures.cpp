@@ -127,8 +127,9 @@ void Gallery::make_pictures(FaultGuard& faults) {
   for (const Wish& w : wishes_) {
     const std::string& name = w.entry->name;
     if (const auto known = pictures_.find(name); known != pictures_.end()) {
-      // A tall window may show such a picture to a reader who has done nothing yet.
-      if (known->second.needs_workbench && (scroll_ > 0 || shown_.list || shown_.page != Page::course || w.hovered))
+      // The workbench is not loaded for a reader who has done nothing yet, or for a picture that only peeps in.
+      const bool is_looked_at = w.hovered || (ImGui::IsMousePosValid() && w.max.y < ImGui::GetIO().DisplaySize.y);
+      if (known->second.needs_workbench && (scroll_ > 0 || shown_.list || shown_.page != Page::course || is_looked_at))
         platform_.need_workbench();
       if (known->second.needs_workbench || known->second.ready() || !known->second.fault.empty()) continue;
     }
