@@ -51,7 +51,7 @@ void paint_scaled(ImDrawList& list, const Box& room, float scale, const Paint& p
 /// The player of an incident has to find its cause. So its card shows the system before the first fault, and without a chart.
 std::unique_ptr<CardPicture> before_trouble(Scenario run, const LiveFigure& figure) {
   constexpr Duration kWarmUp = ms(1000);
-  Time to = std::max(figure.from, kWarmUp);
+  Time to = figure.from + kWarmUp;
   for (const ScriptedCommand& fault : run.spec.script)
     if (fault.at > kWarmUp) to = std::min(to, fault.at - ms(1));
   auto picture = std::make_shared<LessonPicture>(*figure.picture);
