@@ -6,8 +6,9 @@ schema, a plain page for each lesson, the stills, the article, the manual, the l
 The small player is in PROGRAM_FOLDER/player. With that folder as PROGRAM_FOLDER, the page waits for the workbench to be built.
 What every visit loads is minified.
 NETSPLIT_SITE_URL, if set, is where the folder will be served: link previews need the whole address of their picture.
-Addresses in index.html end in ?v=<hash of the content>, so that no cache answers with another version. A static host ignores that, so
-scripts and programs carry their version, and loading.js has the checksums of the data: a tab refuses what is not of its own version.
+Addresses in index.html end in ?v=<hash of the content>, so that no cache answers with another version. A static host ignores
+that, so scripts and programs carry their version, and loading.js has the checksums of the data. A tab refuses what is not of
+its own version.
 """
 import glob
 import hashlib
@@ -118,8 +119,8 @@ def main(page: str, checkout: str, program: str, esbuild: str) -> None:
 
     texts = {name: path.read_bytes() for name, path in scenario_files(Path(checkout)).items()}
     files |= {f"scenarios/{name}.json": text for name, text in texts.items()}
-    for edition, name, path in edition_files(Path(checkout)):
-        files[f"scenarios/archive/{edition}/{name}.json"] = path.read_bytes()
+    for edition, name, file in edition_files(Path(checkout)):
+        files[f"scenarios/archive/{edition}/{name}.json"] = file.read_bytes()
     scenarios = {name: json.loads(text) for name, text in texts.items()}
     index = [{"name": name, "title": scenario.get("title", name)} for name, scenario in scenarios.items()]
     files["scenarios/index.json"] = json.dumps(index, indent=1, ensure_ascii=False).encode() + b"\n"
