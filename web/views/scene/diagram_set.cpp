@@ -121,10 +121,10 @@ diagram::Meaning DiagramSet::paint(const diagram::Moment& moment, ImDrawList& li
   if (picture_->diagrams->is_paged && pages_of(rows, room.size().y).size() > 1) {
     const auto pages = pages_of(rows, room.size().y - kPager.y);
     rows = pages[page % pages.size()];
-    meaning.next_page = Box{room.max - kPager, room.max};
+    meaning.next_page = diagram::box_around({room.centre().x, room.max.y - kPager.y / 2}, kPager);
     diagram::Canvas(list, theme, room, meaning, has_words)
         .text_in(*meaning.next_page, trf("{} of {} →", page % pages.size() + 1, pages.size()),
-                 {theme.colours.accent, 12, false, diagram::Type::Align::right});
+                 {theme.colours.accent, 12, false, diagram::Type::Align::centre});
     room.max.y -= kPager.y;
   }
   const std::vector<Box> rooms = rooms_of(specs_, rows, room);

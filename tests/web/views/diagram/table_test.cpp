@@ -53,12 +53,12 @@ TEST_CASE("tables cover no node, and those without room are a tap away", "[full]
 
 TEST_CASE("the text view has the tables, and a click on a row selects its node", "[full]") {
   Desk desk({.reduced_motion = true});
-  open_at(desk, "cdn/old_price_in_sydney", 25s);
+  open_at(desk, "databases/clock_400ms_off", 5s);
   desk.rest(20);
-  CHECK(desk.page.mirror.find("edge-syd, object 0 v1 stale, object 1 v1") != std::string::npos);
-  desk.click("diagram.text.v1 stale");
+  CHECK(desk.page.mirror.find("n2, +390 ms") != std::string::npos);
+  desk.click("diagram.text.+390 ms");
   desk.rest(20);
-  CHECK(desk.page.mirror.find("Selected: edge-syd") != std::string::npos);
+  CHECK(desk.page.mirror.find("Selected: n2") != std::string::npos);
 }
 
 TEST_CASE("each kind of card of a stored lesson is drawn as a diagram", "[full]") {
@@ -83,7 +83,7 @@ TEST_CASE("each kind of card of a stored lesson is drawn as a diagram", "[full]"
   REQUIRE(desk.app->open_text(
       std::string(R"({"version": 1, "until": "3s", "faults": [{"at": "1900ms", "do": "crash", "node": "s3"}],
       "nodes": [{"name": "s1..s3", "role": "raft.server"}, {"name": "h1..h2", "role": "shard.server"},
-                {"name": "map", "role": "shard.balancer", "config": {"shards": "h1..h2", "scheme": "ring", "virtual_nodes": 2}}],
+                {"name": "map", "role": "shard.balancer", "config": {"shards": "h1..h2", "scheme": "ring", "virtual_nodes": 2, "parts": 8}}],
       "lesson": {"steps": [{"text": "Look.", "at": "1905ms", "picture": {"cards": [{"title": "T", "kind": )") +
           c.card + "}]}}]}}",
       "cards.json"));

@@ -85,7 +85,7 @@ class Painter {
   }
 
  private:
-  static Box inset(const Box& box) { return {box.min + Point{kCellMargin, 0}, box.max - Point{kCellMargin, 0}}; }
+  Box inset(const Box& box) const { return {box.min + Point{margin_, 0}, box.max - Point{margin_, 0}}; }
   ImU32 ink(Tone tone, ImU32 plain) const { return tone == Tone::plain ? plain : canvas_.tone(tone); }
   Box next_line() {
     const Point min = std::exchange(box_.min, box_.min + Point{0, pitch_});
@@ -100,12 +100,13 @@ class Painter {
                      static_cast<float>(along / static_cast<double>(table_.high - table_.low)));
   }
 
-  /// The axis takes the spare width, before the last column. Where width is lacking, the widest column gives way.
+  /// The axis takes the spare width, before the last column. Where width is lacking, margins and the widest column give way.
   void place_columns() {
     constexpr float kWidestGap = 40;
     std::vector<float> widths = column_widths(table_, canvas_, type_);
     const auto spare = [&] { return box_.size().x - width_of(table_, widths); };
-    while (!widths.empty() && spare() < 0) *std::max_element(widths.begin(), widths.end()) -= 4;
+    if (spare() < 0) margin_ = 2;
+    while (!widths.empty() && spare() < 0) *std::max_element(widths.begin(), widths.end()) -= 1;
     const float gap = table_.has_axis() ? 0 : std::min(kWidestGap, spare() / static_cast<float>(widths.size() + 1));
     float x = box_.min.x;
     for (const float& width : widths) {
@@ -129,7 +130,7 @@ class Painter {
     Type type = type_;
     type.colour = ink(cell.tone, 0);
     const Point margin{0, pitch_ > 17 ? 2.0f : 0.5f};
-    const float right = std::min(box.max.x, box.min.x + canvas_.width_of(cell.text, type) + 2 * kCellMargin);
+    const float right = std::min(box.max.x, box.min.x + canvas_.width_of(cell.text, type) + 2 * margin_);
     if (cell.tone != Tone::plain)
       canvas_.box({box.min + margin, Point{right, box.max.y} - margin},
                   {canvas_.tint(type.colour, 0.12f), cell.tone == Tone::bad ? type.colour : 0, 1, false, 4});
@@ -188,6 +189,7 @@ class Painter {
   std::vector<std::string_view> note_;
   std::size_t rows_ = 0;  ///< That have room.
   float pitch_ = 0;
+  float margin_ = kCellMargin;
   Box box_;  ///< What is left for the next lines.
   Type type_;
   std::vector<std::pair<float, float>> columns_;  ///< This and the next: left and right edges.
