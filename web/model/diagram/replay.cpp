@@ -7,6 +7,7 @@
 
 #include "core/scenario/scenario.h"
 #include "core/sim/observation/for_diagrams.h"
+#include "web/model/diagram/crowd.h"
 
 namespace netsplit::diagram {
 namespace {
@@ -62,7 +63,13 @@ void observe_present(const Scenario& scenario, const Timeline& shown, std::share
   std::vector<NodeId> all;
   for (std::size_t i = 0; i < shown.world().nodes(); ++i) all.push_back(node_id(i));
   lesson::PictureReader reader(std::move(picture));
-  observe(Step{scenario, shown, {}, all, packets_since(shown.world(), 0), {}, reader});
+  observe(Step{scenario,
+               shown,
+               {},
+               all,
+               is_crowded(shown.world()) ? std::vector<Packet>() : packets_since(shown.world(), 0),
+               {},
+               reader});
 }
 
 lesson::PictureReader& Step::reader() const {
@@ -138,6 +145,7 @@ bool Replay::follow(const Scenario& scenario, const Timeline& shown, double seco
     timeline_.seek(next_stop(goal.now()), 1);
     report(scenario, observe);
     if (before == std::tuple{world.now(), world.steps(), world.records()}) return true;
+    if (is_crowded(world)) return false;
     if (steps % kStepsPerLookAtClock == 0 && std::chrono::steady_clock::now() > deadline) return false;
   }
 }

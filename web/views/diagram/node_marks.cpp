@@ -10,6 +10,7 @@
 #include "icons.h"
 #include "web/base/format.h"
 #include "web/base/words.h"
+#include "web/model/diagram/crowd.h"
 #include "web/views/common/node_identity.h"
 
 namespace netsplit::diagram {
@@ -138,15 +139,20 @@ void paint_node_box(Canvas& canvas, const NodeLook& look, NodeId node, const Box
   canvas.node(box, node);
 }
 
+std::vector<Packet> packets_to_draw(const Moment& moment) {
+  std::vector<Packet> packets;
+  if (is_crowded(moment.world())) return packets;
+  moment.world().for_each_packet([&](const Packet& packet) { packets.push_back(packet); });
+  std::sort(packets.begin(), packets.end(), [](const Packet& a, const Packet& b) { return a.id < b.id; });
+  return packets;
+}
+
 void paint_messages(const Moment& moment, Canvas& canvas,
                     const std::function<std::optional<Curve>(const Packet&)>& route) {
   constexpr std::size_t kMostMessages = 200;
   constexpr std::size_t kMostTags = 8;
-  std::vector<Packet> packets;
-  moment.world().for_each_packet([&](const Packet& packet) {
-    if (packet.from != packet.to && packet.from != kNobody && packet.to != kNobody) packets.push_back(packet);
-  });
-  std::sort(packets.begin(), packets.end(), [](const Packet& a, const Packet& b) { return a.id < b.id; });
+  std::vector<Packet> packets = packets_to_draw(moment);
+  std::erase_if(packets, [](const Packet& p) { return p.from == p.to || p.from == kNobody || p.to == kNobody; });
   packets.resize(std::min(packets.size(), kMostMessages));
   std::vector<Box> tags;
   canvas.begin_moving();

@@ -2,6 +2,7 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "core/contracts/facts/tally.h"
 #include "web/views/diagram/primitive.h"
@@ -27,6 +28,8 @@ Point paint_node_label(Canvas& canvas, const NodeLook& look, NodeId node, const 
 /// A frame with the name over the status in its middle.
 void paint_node_box(Canvas& canvas, const NodeLook& look, NodeId node, const Box& box);
 
+/// Those in flight, oldest first. None if they are thousands, which would hide the diagram and cost it its frames.
+std::vector<Packet> packets_to_draw(const Moment& moment);
 /// Draws each message in flight for which `route` gives a way: as a tag if the picture has words for it, and otherwise as a dot.
 void paint_messages(const Moment& moment, Canvas& canvas,
                     const std::function<std::optional<Curve>(const Packet&)>& route);

@@ -5,7 +5,9 @@
 #include <utility>
 
 #include "core/scenario/teaching/default_diagram.h"
+#include "web/base/format.h"
 #include "web/base/words.h"
+#include "web/model/diagram/crowd.h"
 #include "web/views/diagram/boxes/boxes_diagram.h"
 #include "web/views/diagram/chart/chart_diagram.h"
 #include "web/views/diagram/copy/copy_diagram.h"
@@ -78,13 +80,14 @@ void DiagramSet::follow(const Scenario& scenario, const Timeline& shown, double 
   up_to_date_ = !replay_;
   if (!replay_) return;
   if (!replay_->accepts(shown)) begin(scenario, shown);
-  const bool goes_on =
-      replay_->lag(shown) <= lags_.followed || std::any_of(specs_.begin(), specs_.end(), has_time_axis);
+  const std::uint64_t lag = replay_->lag(shown);
+  const bool is_worth_it = lag <= lags_.followed || std::any_of(specs_.begin(), specs_.end(), has_time_axis);
+  const bool goes_on = lag == 0 || (is_worth_it && !diagram::is_crowded(replay_->timeline().world()));
   has_caught_up_ = goes_on && replay_->follow(scenario, shown, seconds, [&](const diagram::Step& step) {
     for (const auto& primitive : replayed_) primitive->observe(step);
   });
   up_to_date_ = has_caught_up_ || !goes_on;
-  if (has_caught_up_ || replay_->lag(shown) <= lags_.shown)
+  if (has_caught_up_ || (goes_on && replay_->lag(shown) <= lags_.shown))
     present_.clear();
   else
     look_at_present(scenario, shown);
@@ -96,6 +99,13 @@ void DiagramSet::paint_one(std::size_t i, const diagram::Moment& moment, diagram
   const Time from = specs_[i].from.value_or(moment.from);
   const Time to = std::max(specs_[i].to.value_or(moment.to), from + ms(1));
   const Duration beat = is_present ? Duration{} : moment.beat;
+  if (up_to_date_ && &timeline != &moment.timeline) {
+    const std::string words =
+        trf("After {}, there are too many messages to follow.", short_duration(timeline.world().now()));
+    canvas.label({canvas.room().max.x - 1, canvas.room().min.y + 7}, words,
+                 {canvas.tone(Tone::waiting), 12, false, diagram::Type::Align::right});
+    canvas.say(words);
+  }
   canvas.clip(canvas.room().grown(4));
   (is_present ? present_ : replayed_)[i]->paint(
       {moment.scenario, timeline, moment.live, timeline.world().now(), from, to, beat, moment.withholds}, canvas);

@@ -95,4 +95,16 @@ TEST_CASE("beyond the reach of the replay, a diagram draws the same present") {
   CHECK(easel.said().find("this moment alone") != std::string::npos);
 }
 
+TEST_CASE("a flood of messages ends the replay, and the diagram says so") {
+  Easel easel;
+  const DiagramKind kind = GENERATE(DiagramKind::log, DiagramKind::timeline);
+  easel.open(std::get<Scenario>(load_scenario(R"({"version": 1, "network": {"default": {"latency": "1s"}},
+      "nodes": [{"name": "s1..s80", "role": "raft.server"}]})",
+                                              "flood")),
+             kind);
+  easel.draw(ms(400), {900, 700});
+  REQUIRE(easel.timeline().world().packets_in_flight() > 5000);
+  CHECK(easel.said().find(kind == DiagramKind::log ? "this moment alone" : "too many messages") != std::string::npos);
+}
+
 }  // namespace netsplit::any_run_test

@@ -54,7 +54,8 @@ class BoxesPainter {
     if (scene_.lanes) paint_lanes(scene_, *scene_.lanes);
     for (const LinkLabel& label : labels_) paint_link_label(label);
     paint_messages(moment_, canvas_, [&](const Packet& packet) { return route(packet); });
-    if (scene_.in_rows) moment_.world().for_each_packet([&](const Packet& packet) { paint_token(packet); });
+    if (scene_.in_rows)
+      for (const Packet& packet : packets_to_draw(moment_)) paint_token(packet);
   }
 
  private:

@@ -54,7 +54,8 @@ class MembersPainter {
     scene_.nodes.resize(std::min<std::size_t>(scene_.nodes.size(), room.size().y < 260 ? 8 : 12));
     const auto count = static_cast<float>(scene_.nodes.size());
     const float share = std::min(1.0f, 6 / count);
-    const Point size{std::min(150.0f, room.size().x * 0.29f * share), std::min(54.0f, room.size().y * 0.2f)};
+    const Point size{std::min(count > 8 ? 112.0f : 150.0f, room.size().x * 0.29f * share),
+                     std::min(54.0f, room.size().y * 0.2f)};
     const Point free = (room.size() - size) * 0.5f - Point{2, 2};
     const Point reach{std::min(free.x, 240.0f), std::min(free.y, 160.0f)};
     std::vector<Point> places;

@@ -26,7 +26,7 @@ class Shelves {
         paint_bucket(part, place(part, parts_[part].owner), parts_[part].owner,
                      trf("Bucket {} is on {}.", part, moment_.name(parts_[part].owner)));
     paint_summary();
-    moment_.world().for_each_packet([&](const Packet& packet) { paint_transfer(packet); });
+    for (const Packet& packet : packets_to_draw(moment_)) paint_transfer(packet);
     paint_messages(moment_, canvas_, [&](const Packet& packet) { return route(packet); });
   }
 

@@ -224,10 +224,8 @@ void Painter::paint_transfer(const Packet& packet, const facts::LogTransfer& tra
 
 void Painter::paint_transfers() {
   constexpr std::size_t kMostTransfers = 400;
-  std::vector<Packet> packets;
-  moment_.world().for_each_packet([&](const Packet& packet) { packets.push_back(packet); });
-  // The newest first, and in an order that does not depend on how the moment was reached.
-  std::sort(packets.begin(), packets.end(), [](const Packet& a, const Packet& b) { return a.id > b.id; });
+  std::vector<Packet> packets = packets_to_draw(moment_);
+  std::reverse(packets.begin(), packets.end());  // The newest come first.
   std::size_t count = 0;
   for (std::size_t i = 0; i < packets.size() && count < kMostTransfers; ++i)
     for (const facts::LogTransfer& transfer : facts_of<facts::LogTransfer>(*packets[i].message)) {

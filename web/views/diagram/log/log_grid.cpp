@@ -64,6 +64,7 @@ class Layout {
   }
 
   void choose(const LogHistory& history, const LogTraffic& traffic) {
+    constexpr std::size_t kMostRowsOfLog = 48;
     std::vector<Block>& blocks = grid_.blocks;
     for (const NodeId node : subject_.nodes(moment_.world())) {
       if (moment_.world().state(node) == HostState::absent) continue;
@@ -73,7 +74,10 @@ class Layout {
           if (copy.node != node || copy.since > moment_.now || copy.is_sender || !subject_.includes(log.name)) continue;
           auto block = std::find_if(blocks.begin(), blocks.end(), [&](const Block& b) { return b.log == &log; });
           if (block == blocks.end()) block = blocks.insert(block, Block{&log});
-          block->rows.push_back({&copy});
+          if (block->rows.size() < kMostRowsOfLog)
+            block->rows.push_back({&copy});
+          else
+            ++grid_.left_out;
           has_row = true;
         }
       if (!has_row) grid_.clients.push_back({node});

@@ -251,7 +251,7 @@ class Hall {
   /// A message on its way takes the place of the one before it.
   void paint_traces() {
     std::set<std::pair<NodeId, NodeId>> busy;
-    moment_.world().for_each_packet([&](const Packet& packet) { busy.insert({packet.from, packet.to}); });
+    for (const Packet& packet : packets_to_draw(moment_)) busy.insert({packet.from, packet.to});
     for (const auto& [link, track] : scene_.history.traces()) {
       const VotesHistory::Trace* trace = track.at(moment_.now);
       if (!trace || busy.contains(link) || !heads_.contains(link.first) || !tiles_.contains(link.second)) continue;
