@@ -279,7 +279,7 @@ void Screen::draw(const PanelContext& context, Panes panes, const Frame& frame, 
 
 /// A lesson's picture has marks of its own, and a cause could answer the lesson's question.
 const ChainMark* Screen::chain_mark(const PanelContext& context) const {
-  const View* view = choice_.lower || !choice_.is_workbench() ? chosen_view() : nullptr;
+  const View* view = chosen_view();
   return view && !context.lesson.picture() && !withholds_verdict(context) ? view->chain_mark(context) : nullptr;
 }
 

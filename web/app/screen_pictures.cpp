@@ -93,7 +93,7 @@ void Screen::choose_picture(const PanelContext& context) {
   if (!is_led || !kept_.picture) pictures_.push_back({StagePicture::network, "network", tr("Network")});
 
   // Only the network and the parts mark a cause. The page around an embed describes the picture that it has always had.
-  const bool prefers_network = chain_mark(context) || options_.embed || choice_.drawing;
+  const bool prefers_network = (choice_.lower && chain_mark(context)) || options_.embed || choice_.drawing;
   const StagePicture usual = prefers_network                 ? StagePicture::network
                              : has_diagram                   ? StagePicture::diagram
                              : kind == DiagramKind::timeline ? StagePicture::timeline

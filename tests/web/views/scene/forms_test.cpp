@@ -196,7 +196,7 @@ TEST_CASE("in the page, every form lays an input over each text field, and the f
     const PlatformFields as_in_the_page;
     Desk desk({}, nullptr, {1280, 1600});
     REQUIRE(desk.app->open_named(example.scenario.name));
-    desk.rest();
+    desk.show_picture("network");
     for (const MenuRequest& request : requests) {
       INFO(role.name << ": " << request.entry->name);
       open_menu(desk, example.scenario.spec.hosts[index_of(example.node)].name);

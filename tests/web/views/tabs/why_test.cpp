@@ -172,7 +172,7 @@ TEST_CASE("the chain is marked among the parts and on the stage, while Why is th
     CHECK(asked.has_widget("chain.call.users.api"));
     CHECK(asked.widgets("chain.call.").size() == 1);
     CHECK(has(asked.page.mirror, "Cause: out of CPU (api)."));
-    if (as_parts) asked.click("picture.network");
+    if (as_parts) asked.show_picture("network");
     asked.rest();
   }
   asked.app->ask("view.events");
@@ -196,6 +196,7 @@ TEST_CASE("the mark goes when the faults or the scenario change", "[why]") {
   asked.ask_why();
   REQUIRE(has(asked.page.mirror, "Cause: down (stock)."));
   // With the views hidden, Why does not look again.
+  asked.show_picture("network");
   asked.app->ask("pane.lower");
   asked.go_to(1s);
   REQUIRE_FALSE(asked.widgets("chain.").empty());
