@@ -184,6 +184,19 @@ test("typed text that does not run yet survives an edit of the picture, and its 
   assert.deepEqual(errors, []);
 });
 
+test("typed text that was undone can be opened again after an edit of the picture", async (t) => {
+  const { page, errors } = await drawingInYaml(t);
+  await put(page, `${shop}# Ask about the cache.\n`);
+  await page.waitForFunction(() => netsplitPage.edited.text.includes("Ask about"));
+  await page.evaluate(() => netsplitPage.ask("undo"));
+  await page.waitForFunction(() => !netsplitPage.edited.text.includes("Ask about"));
+  await click(page, "draw.add.service");
+  await page.evaluate(() => netsplitPage.manageOwn());
+  await page.getByRole("button", { name: "Open the copy of your draft" }).click();
+  await page.locator("#editor .cm-content", { hasText: "Ask about the cache" }).waitFor();
+  assert.deepEqual(errors, []);
+});
+
 test("typing that was undone is redone, also after the picture's undo", async (t) => {
   const { page } = await drawingInYaml(t);
   const count = (n) => page.waitForFunction((wanted) => Object.keys(netsplitPage.probe("nodes")).length === wanted, n);

@@ -272,6 +272,7 @@
     keep(name, text) {
       if (name === "place/new") netsplitPage.openOwn?.expectNew();
       else if (/^(place$|mine\/)/.test(name)) netsplitPage.step?.(name, text);
+      else if (name.startsWith("copy/")) netsplitPage.store.keepCopy(name.slice("copy/".length), text);
       else if (name.startsWith("code/")) netsplitPage.store.replace(name, text, netsplitPage.store.read(name)); // An open editor follows.
       else if (!netsplitPage.openOwn?.keepFaults(name, text)) netsplitPage.store.set(name, text);
     },

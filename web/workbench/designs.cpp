@@ -32,6 +32,13 @@ std::string name_of(std::string_view title) {
   return name.substr(0, 40);
 }
 
+/// A change ends all redo. So typed text that was undone becomes a copy first, unless the reader is typing over it.
+void record_change(Drawing& drawing, const Drawing::Change& change, Platform& platform, const std::string& name) {
+  if (const ScenarioDocument* undone = drawing.undone_typing(); undone && !change.is_typed)
+    platform.keep("copy/draft/" + name, undone->text());
+  drawing.made(change);
+}
+
 /// The reader's own copy, without the fields that belong to the lesson.
 ScenarioDocument readers_copy(const ScenarioDocument& original, std::string_view title, Patch patch = {}) {
   for (const char* field : {"/lesson", "/gallery", "/expect", "/topic", "/hint", "/summary"})
@@ -63,7 +70,8 @@ void Designs::follow(RunChange change) {
   const std::string& text = run_.scenario().document().text();
   // In a drawn system, a changed setting is recorded like any other edit.
   if (change == RunChange::setting && drawing_.on() && !drawing_.shows(run_.scenario().text)) {
-    drawing_.made({run_.scenario().document(), tr("A setting was changed."), {}});
+    record_change(drawing_, {run_.scenario().document(), tr("A setting was changed."), {}}, session_.platform,
+                  run_.scenario().name);
     session_.platform.follow_text(run_.scenario().name, text);
   }
   // While a system is drawn, either that has changed or another run has begun. Only the next frame can tell which.
@@ -172,7 +180,10 @@ void Designs::select(const std::vector<std::size_t>& parts) {
 bool Designs::make_change(const Drawing::Change& change) {
   std::vector<PlacedCommand> commands = run_.timeline().commands();
   if (!redraw(change)) return false;
-  drawing_.made({run_.scenario().document(), change.what, change.chosen, change.only_moves, std::move(commands)});
+  record_change(
+      drawing_,
+      {run_.scenario().document(), change.what, change.chosen, change.only_moves, std::move(commands), change.is_typed},
+      session_.platform, run_.scenario().name);
   return true;
 }
 

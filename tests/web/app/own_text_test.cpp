@@ -38,6 +38,23 @@ struct Shelf : Page {
 
 }  // namespace
 
+TEST_CASE("typed text that was undone is kept as a copy when the picture changes", "[own_text]") {
+  Shelf shelf;
+  design_test::Designer desk(design_test::kSmallService, {1400, 1300}, &shelf);
+  REQUIRE(desk.app->files().open_anything(kShop, "shop.yaml"));
+  desk.app->ask("draw.begin");
+  desk.rest();
+  const std::string typed = std::string(kShop) + "# Ask about the cache.\n";
+  REQUIRE(desk.app->designs().write(typed));
+  desk.app->ask("undo");
+  desk.rest();
+  const std::string& copy = shelf.notes["copy/draft/shop"];
+  REQUIRE(shelf.notes["mine/shop"] == kShop);
+  CHECK(copy.empty());
+  desk.click("draw.add.service");
+  CHECK(copy == typed);
+}
+
 TEST_CASE("YAML keeps its comments through edits of the picture, other runs and saving", "[own_text]") {
   Shelf shelf;
   design_test::Designer desk(design_test::kSmallService, {1400, 1300}, &shelf);

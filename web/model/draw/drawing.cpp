@@ -121,7 +121,7 @@ std::vector<std::size_t> Drawing::targets_of(std::size_t part) const {
 Expected<Drawing::Change> Drawing::change(const request::Draw& asked, const ScenarioDocument& from,
                                           Time surge_at) const {
   if (asked.what == request::Draw::What::write)
-    return Change{ScenarioDocument(asked.text), tr("The text was changed."), {}};
+    return Change{.document = ScenarioDocument(asked.text), .what = tr("The text was changed."), .is_typed = true};
   Proposal proposal = propose(asked, from, surge_at);
   if (const auto* error = std::get_if<InputError>(&proposal.patch)) return *error;
   auto patched = from.with(std::get<Patch>(proposal.patch));
@@ -239,6 +239,12 @@ Drawing::Change Drawing::undo() {
   const std::string what = versions_[at_].what;
   open(at_ - 1);
   return {document(), trf("Undone: {}", what), {}, versions_[at_ + 1].only_moves, versions_[at_ + 1].commands};
+}
+
+const ScenarioDocument* Drawing::undone_typing() const {
+  for (std::size_t i = versions_.size(); i > at_ + 1; --i)
+    if (versions_[i - 1].is_typed) return &versions_[i - 1].document;
+  return nullptr;
 }
 
 Drawing::Change Drawing::redo() {

@@ -29,6 +29,7 @@ class Drawing {
     bool only_moves = false;  ///< Then the run goes on, with the commands given by hand.
     /// Those commands when the change was made. They order it among them for undo, which brings them back.
     std::vector<PlacedCommand> commands = {};
+    bool is_typed = false;  ///< It came from the text editor.
   };
 
   bool on() const { return on_; }
@@ -76,6 +77,8 @@ class Drawing {
   /// REQUIRES: there is something to undo, or to redo.
   Change undo();
   Change redo();
+  /// The latest typed version that only redo can bring back; null if there is none.
+  const ScenarioDocument* undone_typing() const;
 
   /// The part from which a line is being drawn whose other end is not chosen yet; kNone when there is none.
   std::size_t line_from = kNone;
