@@ -195,21 +195,24 @@ class Limits(unittest.TestCase):
 
 class Versions(unittest.TestCase):
     # The last version that has the old value, the role, the option, the old value and today's.
-    TABLE = re.findall(r'^\{(\d), \{"(.*?)", "(.*?)", "(.*?)", "(.*?)"', (ROOT / "core/protocols/version_defaults.def").read_text(), re.M)
+    TABLE = re.findall(r'^\{(\d), \{"(.*?)", "(.*?)", "(.*?)", "(.*?)"',
+                       (ROOT / "core/protocols/version_defaults.def").read_text(), re.M)
     MANUAL = (ROOT / "web/manual/reference/machines.md").read_text()
-    SHOP = {**json.loads((ROOT / "scenarios/templates/shop.json").read_text()), "until": "10s"}
+
+    def setUp(self):
+        self.shop = {**json.loads((ROOT / "scenarios/templates/shop.json").read_text()), "until": "10s"}
 
     def settings(self, version, column):
         """The rows of the table that this version is the last to have, as settings of the shop."""
         words = []
         for last, role, option, *values in self.TABLE:
-            places = [f"/nodes/{i}/config" for i, node in enumerate(self.SHOP["nodes"]) if node["role"] == role]
+            places = [f"/nodes/{i}/config" for i, node in enumerate(self.shop["nodes"]) if node["role"] == role]
             if int(last) == version:
                 words += [f"--set={place}/{option}={values[column]}" for place in (places if role else ["/defaults"])]
         return words
 
     def hash_in(self, version, *words):
-        return run({**self.SHOP, "version": version}, *words).hash
+        return run({**self.shop, "version": version}, *words).hash
 
     def test_version_1_is_only_its_table(self):
         self.assertEqual(self.hash_in(2, *self.settings(1, 0)), self.hash_in(1))
@@ -232,11 +235,13 @@ class Versions(unittest.TestCase):
     def test_version_2_is_only_its_table_and_the_machines_that_the_manual_has(self):
         machines = re.findall(r"^\| `([a-z_.]+)` \| `cpu\.(\w+)` \| `(\w+)` \|", self.MANUAL, re.M)
         self.assertGreater(len(machines), 5)
+        references = [page.read_text() for page in ROOT.glob("core/protocols/*/reference.md")]
         words = self.settings(2, 1)
         for role, field, value in machines:
-            reference = next(page.read_text() for page in ROOT.glob("core/protocols/*/reference.md") if f"Role `{role}`" in page.read_text())
+            reference = next(text for text in references if f"Role `{role}`" in text)
             self.assertRegex(reference, f"Its machine has .*`cpu/{field}={value}`")
-            words += [f"--set=/nodes/{i}/cpu/{field}={value}" for i, node in enumerate(self.SHOP["nodes"]) if node["role"] == role]
+            words += [f"--set=/nodes/{i}/cpu/{field}={value}"
+                      for i, node in enumerate(self.shop["nodes"]) if node["role"] == role]
         self.assertEqual(self.hash_in(2, *words), self.hash_in(3))
         self.assertNotEqual(self.hash_in(2), self.hash_in(3))
 
