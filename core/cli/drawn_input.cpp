@@ -96,6 +96,16 @@ struct DrawingArguments {
   }
 };
 
+/// Without a file that it includes, extends or takes variables from, a Compose project is another system, and must not pass as this one.
+void refuse_parts_outside(const drawn::DrawingFiles& files) try {
+  std::vector<compose_spec::File> texts;
+  for (const UserFile& file : files.compose) texts.push_back({file.name, file.text});
+  for (const std::string& path : compose_spec::read_project(texts, files.read).missing_files)
+    if (path_exists(path) && is_outside_project(path)) throw BadArgument{path, {"", std::string(kOutsideProject)}};
+} catch (const FileError& error) {
+  throw BadArgument{error.where.file, error.input_error()};
+}
+
 std::string_view topic_word(drawn::RemarkLine::Topic topic) {
   using Topic = drawn::RemarkLine::Topic;
   return topic == Topic::missing ? "missing" : topic == Topic::left_out ? "skipped" : "assumed";
@@ -163,6 +173,7 @@ std::optional<DrawnInput> draw_input(const InputArguments& arguments, std::span<
   if (!is_asked && !is_needed && !sorted.files.compose.empty() && !(drawing && drawing->has_own_service))
     return std::nullopt;
   if (const auto* error = std::get_if<FileError>(&imported)) throw BadArgument{error->where.file, error->input_error()};
+  if (!outside.empty()) refuse_parts_outside(sorted.files);
   for (const std::string& path : outside)
     input.notes.push_back(fmt::format("skipped: {}: {}", one_line(path, 200), kOutsideProject));
   input.scenario = printed(drawing->scenario);

@@ -24,6 +24,6 @@ bool leaves_own_project(const std::string& output, const std::string& target);
 /// Why a path outside the project is not read, as a clause.
 inline constexpr std::string_view kOutsideProject =
     "it leads out of the project, which is the Git repository or else the working directory, so it is not read; "
-    "copy it in, or name its real path";
+    "copy it in, name its real path, or without Git run netsplit in a folder above it";
 
 }  // namespace netsplit::cli

@@ -103,8 +103,8 @@ bool names_credential(std::string_view name) {
     return std::any_of(all.begin(), all.end(), [&](std::string_view ending) { return text.ends_with(ending); });
   };
   std::string_view rest = lower;
-  if (rest.ends_with("auth") || rest.ends_with("pass")) {
-    rest.remove_suffix(4);
+  if (rest.ends_with("auth") || rest.ends_with("pass") || rest.ends_with("pw")) {
+    rest.remove_suffix(rest.ends_with("pw") ? 2 : 4);
     return rest.empty() || rest.back() == '_' || !is_word_character(rest.back());
   }
   if (!rest.ends_with("key"))

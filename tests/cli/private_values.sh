@@ -23,6 +23,7 @@ for format in json sarif junit markdown text; do
   status 1 drill password_near_patch.yaml --format "$format" --verbose --page http://localhost/ --fix drill.diff
   [ "$format" = json ] && unpack_links
   lacks invented-quince "$format"
+  lacks INVENTED_PART "$format"
   grep -q invented-quince drill.diff || fail "the diff lacks its context"
 done
 status 0 drill password_near_patch.yaml --shard 1/1

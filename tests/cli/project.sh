@@ -83,15 +83,16 @@ echo 'resources: [../../outside/object.yaml]' >overlay/kustomization.yaml
 status 3 "$NETSPLIT" drill overlay
 grep -q medlar "$work/out" "$work/err" && fail "a kustomization is followed"
 
-cat >compose.yaml <<'YAML'
-include: [../outside/compose.yaml]
-services:
-  web: {build: ../outside, env_file: ../outside/app.env, ports: ["80:80"], depends_on: [db]}
-  db: {image: postgres, extends: {file: ../outside/compose.yaml, service: db}}
-  proxy: {image: nginx, volumes: ["../outside/password:/etc/nginx/nginx.conf"]}
-YAML
+# compose FIELDS: of a service
+compose() { echo "services: {web: {image: nginx, ports: ['80:80'], $1}}" >compose.yaml; }
+for fields in 'env_file: ../outside/app.env' 'extends: {file: ../outside/compose.yaml, service: db}'; do
+  compose "$fields"
+  refused 2 import compose.yaml
+done
+compose "build: ../outside, volumes: ['../outside/password:/etc/nginx/nginx.conf']"
 refused 0 import compose.yaml
-says err 'skipped: ../outside/app.env'
+echo 'include: [../outside/compose.yaml]' >>compose.yaml
+refused 2 run compose.yaml
 
 echo 'require("../outside/value.json");' >main.js
 refused 2 test --exercise echo --script main.js --seeds 1 --out run.json

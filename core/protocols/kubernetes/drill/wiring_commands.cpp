@@ -7,6 +7,7 @@
 #include "core/k8s/workloads.h"
 #include "core/protocols/kubernetes/drill/wiring.h"
 #include "core/protocols/kubernetes/manifests/start_checks.h"
+#include "core/text/credentials.h"
 #include "core/text/words.h"
 
 namespace netsplit::kubernetes::drills {
@@ -130,7 +131,7 @@ void Wiring::check_variables(const Object& workload, const Field& container) {
       for (const Cursor& key : (entry ? Cursor(entry->object) : Cursor())[list].items())
         defined.push_back(std::string(source["prefix"].text()).append(key.key()));
   }
-  const auto check_text = [&](const Field& text) {
+  const auto check_text = [&](const Field& text, bool is_secret = false) {
     for (const std::string_view name : variables_used_in(text.value.text())) {
       // The kubelet adds variables for each Service.
       if (std::count(defined.begin(), defined.end(), name) > 0 || contains_any(name, {"_SERVICE_"})) continue;
@@ -139,7 +140,9 @@ void Wiring::check_variables(const Object& workload, const Field& container) {
       });
       const auto meant =
           std::find_if(defined.begin(), defined.end(), [&](const std::string& each) { return is_typo_of(name, each); });
-      if (knows_all) note_missing(fmt::format("the variable {}", name), workload, text.value);
+      // A password may have such brackets by chance.
+      const bool may_be_in_secret = is_secret && text.value.text() != fmt::format("$({})", name);
+      if (knows_all && !may_be_in_secret) note_missing(fmt::format("the variable {}", name), workload, text.value);
       if (!is_later && meant == defined.end()) continue;
       report(workload, {"missing-key", ReportLevel::warning, text.pointer,
                         is_later ? advice::Message("the variable {} is defined only after this line", name)
@@ -149,7 +152,7 @@ void Wiring::check_variables(const Object& workload, const Field& container) {
     }
   };
   for (const Field& variable : variables) {
-    check_text(variable["value"]);
+    check_text(variable["value"], names_credential(variable.value["name"].text()));
     defined.emplace_back(variable.value["name"].text());
   }
   for (const char* list : {"command", "args"})
