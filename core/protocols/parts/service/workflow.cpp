@@ -105,9 +105,38 @@ bool is_for_other_shard(const Step& step, std::uint32_t key) {
   return step.bound.shards > 1 && Rng{key}.next() % step.bound.shards != step.bound.shard;
 }
 
+/// Not whom they call: each zone or version may have servers of its own for the same purpose.
+bool do_the_same(const Step& a, const Step& b) {
+  return a.action == b.action && a.optional == b.optional && (a.chance == Ratio::one()) == (b.chance == Ratio::one()) &&
+         a.path == b.path && a.key_prefix == b.key_prefix;
+}
+
+/// "routes/0/", or empty for the steps outside routes.
+std::string_view list_of(const Step& step) {
+  const std::string_view option = step.bound.option;
+  return option.substr(0, option.find("steps/"));
+}
+
+/// What the step does, and how many like it come before it in its route. So servers whose other steps differ agree on it.
+std::uint64_t identity_of(const std::vector<Step>& steps, std::size_t number, std::uint32_t key) {
+  const Step& step = steps[number];
+  std::uint64_t earlier = 0;
+  for (std::size_t i = number; i-- > 0;) {
+    if (!do_the_same(steps[i], step) || is_for_other_shard(steps[i], key)) continue;
+    if (list_of(steps[i]) != list_of(step)) break;
+    ++earlier;
+  }
+  Hasher identity;
+  identity.add(earlier << 16 | static_cast<std::uint64_t>(step.action) << 8 | (step.optional ? 2U : 0U) |
+               (step.chance == Ratio::one() ? 1U : 0U));
+  identity.add(fnv1a(step.path));
+  identity.add(fnv1a(step.key_prefix));
+  return identity.value();
+}
+
 /// The same whenever this request comes to this step again; 0 if it never does. A transaction repeats its steps by itself.
 std::uint64_t seed_of_step(const std::vector<Step>& steps, const Workflow::Job& job, std::size_t number) {
-  if (job.step_seed != 0) return seed_of_part(job.step_seed, number);
+  if (job.step_seed != 0) return seed_of_part(job.step_seed, identity_of(steps, number, job.key));
   if (job.transaction == kNoStep || steps[job.transaction].bound.transaction_attempts == 1) return 0;
   return seed_of_part(seed_of_part(job.operation, job.serial), number);
 }
