@@ -378,6 +378,17 @@ class GroupJudge {
     if (p.alarm && std::none_of(periods_.begin(), periods_.end(), overlaps)) periods_.push_back(std::move(p));
   }
 
+  bool is_slow_by_design() const {
+    return std::count(expected_.slow_by_design.begin(), expected_.slow_by_design.end(), group_.first) > 0;
+  }
+
+  /// REQUIRES: a request has succeeded.
+  Duration mean_of_run() const {
+    std::int64_t sum_us = 0;
+    for (const RequestBucket& b : buckets_) sum_us += b.latency_us;
+    return mean_latency(sum_us, group_.succeeded);
+  }
+
   void find_slowness() {
     std::vector<Duration> means;
     for (const RequestBucket& b : buckets_)
@@ -386,7 +397,8 @@ class GroupJudge {
     // Among the best, since a run may be slow for nearly all of its time.
     const auto low = means.begin() + std::ssize(means) / 50;
     std::nth_element(means.begin(), low, means.end());
-    const Duration usual = *low;
+    // The best moments may hold only the quick routes.
+    const Duration usual = is_slow_by_design() ? std::max(*low, mean_of_run()) : *low;
     const Duration slow = slow_from(usual);
     RequestBucket run;
     const auto finish = [&](bool is_last) {
@@ -521,7 +533,7 @@ class GroupJudge {
     Duration limit = std::max(limits_.tolerated, kTimesUsualForSlow * median_);
     for (const Gap gap : expected_.all)
       limit = std::max(limit, gap.length() + std::min(gap.length(), limits_.tolerated));
-    if (has_alarm() || group_.succeeded < 100 || p99 <= limit) return;
+    if (has_alarm() || group_.succeeded < 100 || p99 <= limit || is_slow_by_design()) return;
     Gap times{kForever, {}};
     Time first_sent = kForever;
     for (const RequestBucket& b : buckets_) {

@@ -6,8 +6,9 @@ namespace netsplit {
 
 /// Times in which probes saw a disruption that is no alarm. Each list is sorted by beginning.
 struct ExpectedGaps {
-  std::vector<checkers::Gap> all = {};     ///< ordinary starts and failovers: requests may have to wait
-  std::vector<checkers::Gap> starts = {};  ///< of those, the starts: requests may also fail
+  std::vector<checkers::Gap> all = {};      ///< ordinary starts and failovers: requests may have to wait
+  std::vector<checkers::Gap> starts = {};   ///< of those, the starts: requests may also fail
+  std::vector<NodeId> slow_by_design = {};  ///< clients whose slowest requests take no longer than their steps need
 };
 
 /// Adds each group of clients that sent a request to `health`, with its periods of outage, errors and slowness up to `health.at`.

@@ -10,6 +10,7 @@
 #include "core/contracts/blocked_requests.h"
 #include "core/contracts/database.h"
 #include "core/contracts/health_probe.h"
+#include "core/protocols/parts/health/slowdown.h"
 #include "core/scenario/run.h"
 #include "core/text/plain_text.h"
 #include "core/timeline/client_health.h"
@@ -115,6 +116,10 @@ RunHealth HealthWatch::health(const World& world, const Context& context) const 
   ExpectedGaps expected;
   std::vector<HealthPeriod> slower_than_needed;
   for (HealthPeriod& period : probes_.periods(health.at, context.ended && !context.stopped)) {
+    if (period.kind == parts::kSlowByDesignKind) {
+      if (period.ongoing) expected.slow_by_design.push_back(period.node);
+      continue;
+    }
     if (period.kind == kSlowerThanNeededKind) {
       slower_than_needed.push_back(std::move(period));
       continue;
@@ -131,7 +136,7 @@ RunHealth HealthWatch::health(const World& world, const Context& context) const 
   for (std::vector<checkers::Gap>* gaps : {&expected.all, &expected.starts})
     sort_stably(*gaps, [](checkers::Gap a, checkers::Gap b) { return a.from < b.from; });
   add_client_health(requests_, world.hosts(), limits_, expected, context.ended && !context.stopped, health);
-  if (!health.is_bad()) add_slow_throughout(requests_, slower_than_needed, limits_, health);
+  if (!health.is_bad()) add_slow_throughout(world, requests_, slower_than_needed, limits_, health);
   if (!health.is_bad()) add_blocked_requests(context, health);
   if (health.is_bad()) return health;
   health.unknown_because = why_unknown(health, context);

@@ -6,13 +6,17 @@
 #include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "core/contracts/slow_requests.h"
+#include "core/protocols/catalog.h"
+#include "core/protocols/parts/health/slowdown.h"
 
 namespace netsplit {
 namespace {
 
-constexpr std::uint64_t kLeastForMedian = 20;  ///< requests
+constexpr std::uint64_t kLeastForMedian = 3;  ///< requests
+constexpr std::uint64_t kLeastForQueues = 20;
 
 double latency_seconds(const RequestBucket& bucket) { return static_cast<double>(bucket.latency_us) / 1e6; }
 
@@ -39,11 +43,35 @@ std::optional<double> queued_share(const RequestLog& log, const RunHealth& healt
   return std::min(queued / total, 1.0);
 }
 
+/// For a client that asks a store itself. Those of services have a probe, which knows their whole way.
+bool is_slowed_by_fault(const World& world, const ClientHealth& client) {
+  const RoleEntry* role = find_role(world.host(client.node).role_name);
+  if (!role || role->asks.empty() || role->asks == "service") return false;
+  std::vector<NodeId> servers;
+  for (std::size_t i = 0; i < world.nodes(); ++i) {
+    const RoleEntry* other = find_role(world.host(node_id(i)).role_name);
+    if (other && other->contract == role->asks && !is_off(world.state(node_id(i)))) servers.push_back(node_id(i));
+  }
+  if (servers.empty()) return false;
+  parts::Slowdown slowdown = parts::slowdown_of(world, client.node, servers);
+  // Other clients may wait by design, as for a batch to fill, and `slow` does not stretch that.
+  if (role->asks != "kv") slowdown.factor = Ratio::one();
+  Rng rng;
+  const auto round_trip = [&](NodeId from, NodeId to) {
+    return 2 * (world.network().latency(from, to, rng) - world.network().degradation(from, to).delay);
+  };
+  const Duration to_server = round_trip(client.node, servers.front());
+  return slowdown.explains(client.median, to_server + round_trip(servers.front(), servers.back()));
+}
+
 /// Empty if the group is not slow.
-std::string slow_symptom(const ClientHealth& client, const RequestLog& log, std::span<const HealthPeriod> probed,
-                         const RunHealth& health) {
+std::string slow_symptom(const World& world, const ClientHealth& client, const RequestLog& log,
+                         std::span<const HealthPeriod> probed, const RunHealth& health) {
   for (const HealthPeriod& period : probed)
     if (period.ongoing && period.node == client.node) return period.symptom;
+  if (is_slowed_by_fault(world, client))
+    return fmt::format("requests took {} (median), {}", health_time_text(client.median), parts::kSlowedByFault);
+  if (client.succeeded < kLeastForQueues) return {};
   const std::optional<double> queued = queued_share(log, health);
   if (!queued || client.median < slow_from(resource::duration_of((1 - *queued) * resource::seconds_in(client.median))))
     return {};
@@ -52,8 +80,8 @@ std::string slow_symptom(const ClientHealth& client, const RequestLog& log, std:
 
 }  // namespace
 
-void add_slow_throughout(const RequestLog& log, std::span<const HealthPeriod> probed, const HealthLimits& limits,
-                         RunHealth& health) {
+void add_slow_throughout(const World& world, const RequestLog& log, std::span<const HealthPeriod> probed,
+                         const HealthLimits& limits, RunHealth& health) {
   for (const ClientHealth& client : health.clients) {
     if (client.succeeded < kLeastForMedian || client.median < kLeastSlow) continue;
     const RequestGroup& group = *std::find_if(log.groups().begin(), log.groups().end(),
@@ -67,7 +95,7 @@ void add_slow_throughout(const RequestLog& log, std::span<const HealthPeriod> pr
     period.ongoing = health.at - period.to <= std::max(limits.interval, client.median);
     if (period.ongoing) period.to = health.at;
     if (period.length() <= limits.tolerated) continue;
-    period.brief = slow_symptom(client, log, probed, health);
+    period.brief = slow_symptom(world, client, log, probed, health);
     if (period.brief.empty()) continue;
     period.symptom = client.name + ": " + period.brief;
     period.alarm = true;

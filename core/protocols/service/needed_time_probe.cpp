@@ -1,6 +1,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <span>
 #include <string>
@@ -10,6 +11,7 @@
 #include "core/base/rng.h"
 #include "core/contracts/slow_requests.h"
 #include "core/contracts/spec_roles.h"
+#include "core/protocols/parts/health/slowdown.h"
 #include "core/protocols/parts/service/routes.h"
 #include "core/protocols/parts/service/service.h"
 #include "core/protocols/service/client.h"
@@ -21,21 +23,35 @@
 namespace netsplit::service {
 namespace {
 
+/// What a client's requests need.
+struct Needed {
+  Duration usual{};    ///< Three in four take at most so long.
+  Duration longest{};  ///< But for one in 500.
+  /// False if they reach a store or a provider, whose own time is left out.
+  bool is_whole = true;
+  parts::Slowdown slowdown = {};
+};
+
 /// Draws how long a request takes that is alone in a system without faults. In doubt it gives too much: steps side by side add up,
 /// and caches miss.
 class LoneRequest {
  public:
   explicit LoneRequest(const World& world) : world_(world) {}
 
-  /// Three in four take at most so long. Nothing if they reach a node whose steps are not known here, or too many nodes.
-  std::optional<Duration> needed_by(NodeId node, const Client& client) {
-    constexpr std::size_t kDraws = 64;
+  /// Nothing if they reach too many nodes, or links whose time is not known.
+  std::optional<Needed> needed_by(NodeId node, const Client& client) {
+    constexpr std::size_t kLeastDraws = 64;
+    constexpr std::size_t kMostDraws = 1000;
     std::vector<Duration> times;
-    while (times.size() < kDraws && is_known_)
+    while (is_known_ && times.size() < (visits_ < kMostVisits / 10 ? kMostDraws : kLeastDraws))
       times.push_back(call(node, servers_of(client.caller), client.config.bytes, head_of(client), 0));
     if (!is_known_) return std::nullopt;
     std::sort(times.begin(), times.end());
-    return times[kDraws * 3 / 4];
+    Needed needed{times[times.size() * 3 / 4], times[times.size() * 499 / 500], is_whole_, total_};
+    needed.slowdown.on_the_way /= std::ssize(times);
+    needed.slowdown.among_servers /= std::ssize(times);
+    if (has_unslowed_provider_) needed.slowdown.factor = Ratio::one();
+    return needed;
   }
 
  private:
@@ -70,10 +86,33 @@ class LoneRequest {
     return std::min(time + per_kilobyte * (bytes / 1000), kCap);
   }
 
+  static void add_to(Duration& total, Duration delay) { total = std::min(total + delay, 10'000 * kCap); }
+
+  /// A call to servers whose steps are not known here. Only its messages count.
+  Duration exchange(NodeId from, std::span<const NodeId> servers, std::int64_t bytes) {
+    is_whole_ = false;
+    if (servers.empty()) return {};
+    const NodeId to = servers.front();
+    const auto [entry, is_new] = slowdowns_.try_emplace({from, to});
+    if (is_new) entry->second = parts::slowdown_of(world_, from, servers);
+    add_to(total_.on_the_way, entry->second.on_the_way);
+    add_to(total_.among_servers, entry->second.among_servers);
+    total_.factor = std::max(total_.factor, entry->second.factor);
+    const Duration replication = servers.size() > 1 ? 2 * message(to, servers.back(), bytes) : Duration{};
+    return message(from, to, bytes) + replication + message(to, from, 0);
+  }
+
   Duration call(NodeId from, std::span<const NodeId> servers, std::int64_t bytes, const RequestHead& head, int hops) {
     is_known_ = is_known_ && !servers.empty() && hops < kMostHops && ++visits_ < kMostVisits;
     if (!is_known_) return {};
     const NodeId to = servers[static_cast<std::size_t>(rng_.below(servers.size()))];
+    if (!world_.role(to).as<Service>() && !world_.role(to).as<LoadBalancer>()) {
+      total_.most_round_trips = 1;
+      // It may be slow by design, and then a fault elsewhere explains nothing.
+      has_unslowed_provider_ = has_unslowed_provider_ || world_.slowness(to) <= Ratio::one();
+      return exchange(from, {&to, 1}, bytes);
+    }
+    add_to(total_.on_the_way, parts::added_round_trip(world_, from, to));
     Duration time = message(from, to, bytes);
     if (const auto* service = world_.role(to).as<Service>()) {
       time += steps(to, *service, head, hops) + message(to, from, service->config.reply_bytes);
@@ -83,8 +122,6 @@ class LoneRequest {
       is_known_ = world_.network().profile(to, from).bits_per_second == 0;
       time += call(to, route ? route->backends : servers_of(balancer->caller), bytes, head, hops + 1) +
               message(to, from, 0);
-    } else {
-      is_known_ = false;
     }
     return std::min(time, kCap);
   }
@@ -104,7 +141,8 @@ class LoneRequest {
         const bool is_looked_up = step.balance.resolver != kNobody && i < service.flow.callers.size();
         time += calls(node, step, is_looked_up ? servers_of(service.flow.callers[i]) : step.to, head, hops);
       } else {
-        is_known_ = false;
+        const bool is_statement = step.to.empty() && step.bound.transaction != kNoStep;
+        time += exchange(node, is_statement ? config.steps[step.bound.transaction].to : step.to, step.bytes);
       }
     }
     return std::min(time, kCap);
@@ -130,6 +168,10 @@ class LoneRequest {
   Rng rng_;
   int visits_ = 0;
   bool is_known_ = true;
+  bool is_whole_ = true;
+  bool has_unslowed_provider_ = false;
+  parts::Slowdown total_;  ///< Of all draws.
+  std::map<std::pair<NodeId, NodeId>, parts::Slowdown> slowdowns_;
 };
 
 class NeededTimeProbe {
@@ -142,30 +184,48 @@ class NeededTimeProbe {
   void operator()(const World& world, ProbeReport& report) {
     for (Watched& watched : clients_) {
       const auto* client = running<Client>(world, watched.node);
-      // A median is at most twice the mean, which is cheaper to find.
-      if (!client || client->ok == 0 || client->latency_sum / static_cast<std::int64_t>(client->ok) < kLeastSlow / 2)
-        continue;
-      if (std::exchange(watched.config_changes, world.config_changes()) != world.config_changes())
-        watched.needed = longer_of(watched, LoneRequest(world).needed_by(watched.node, *client));
-      const Duration median{client->latency.quantile_ppm(500'000)};
-      if (!watched.needed || median < slow_from(*watched.needed)) continue;
-      report.raise(cause(kSlowerThanNeededKind, world, watched.node), [&] {
-        return Diagnosis{fmt::format("requests took {} (median), although their steps and links need about {}",
-                                     rough_text(median), rough_text(*watched.needed))};
-      });
+      if (!client || client->ok == 0 || Duration{client->latency.max()} < kLeastSlow) continue;
+      const Duration p99{client->latency.quantile_ppm(990'000)};
+      if (p99 < kLeastSlow) continue;
+      refresh(watched, world, *client);
+      if (!watched.needed) continue;
+      if (p99 <= watched.needed->longest / 2 * 3)
+        report.raise(cause(parts::kSlowByDesignKind, world, watched.node), [] { return Diagnosis{}; });
+      check_median(world, watched.node, *client, *watched.needed, report);
     }
   }
 
  private:
   struct Watched {
     NodeId node = kNobody;
-    std::optional<std::uint32_t> config_changes = {};  ///< When `needed` was found.
-    std::optional<Duration> needed = {};
+    std::uint32_t config_changes = 0;  ///< These two say when `needed` was found.
+    std::uint64_t ok = 0;
+    std::optional<Needed> needed = {};
   };
 
-  /// The median covers the requests of all configs so far.
-  static std::optional<Duration> longer_of(const Watched& watched, std::optional<Duration> needed) {
-    return needed ? std::max(needed, watched.needed) : needed;
+  /// Faults come and go, so it looks again whenever the requests have doubled.
+  static void refresh(Watched& watched, const World& world, const Client& client) {
+    if (watched.config_changes == world.config_changes() && client.ok < 2 * watched.ok) return;
+    std::optional<Needed> needed = LoneRequest(world).needed_by(watched.node, client);
+    // The latencies cover the requests of all configs so far.
+    if (needed && watched.needed) {
+      needed->usual = std::max(needed->usual, watched.needed->usual);
+      needed->longest = std::max(needed->longest, watched.needed->longest);
+    }
+    watched = {watched.node, world.config_changes(), client.ok, needed};
+  }
+
+  static void check_median(const World& world, NodeId node, const Client& client, const Needed& needed,
+                           ProbeReport& report) {
+    constexpr std::uint64_t kLeastForUsual = 20;  // Of fewer requests, most may be of a slow kind by chance.
+    const Duration median{client.latency.quantile_ppm(500'000)};
+    const Duration time = client.ok < kLeastForUsual ? needed.longest : needed.usual;
+    if (needed.is_whole ? median < slow_from(time) : !needed.slowdown.explains(median, time)) return;
+    report.raise(cause(kSlowerThanNeededKind, world, node), [&] {
+      return Diagnosis{fmt::format("requests took {} (median), {}", rough_text(median),
+                                   needed.is_whole ? "although their steps and links need about " + rough_text(time)
+                                                   : std::string(parts::kSlowedByFault))};
+    });
   }
 
   /// To two digits.
