@@ -132,7 +132,7 @@ std::string report_json(const search::Trial& trial, Scoreboard* board, search::R
   const Datum ignored = ignored_input(trial.scenario());
   for (const Datum& field : ignored.items) json = with_field(json, field.key, compact_json_of(field));
   json = with_field(json, "assessment", search::assess(trial).json(require).take());
-  if (const std::vector<std::string> missed = missed_fault_lines(trial.world()); !missed.empty()) {
+  if (const std::vector<std::string> missed = missed_fault_lines(trial.scenario(), trial.world()); !missed.empty()) {
     JsonText list;
     list.array();
     for (const std::string& line : missed) list.put({}, line);

@@ -214,7 +214,7 @@ void print_run(const RunReport& report, bool verbose) {
   const ScenarioRun& run = trial.run();
   const std::vector<ClaimLine> claims = claim_lines(trial);
   if (run.stopped_because()) say("STOPPED: {}\n", *run.stopped_because());
-  const bool has_miss = has_missed_fault(run.world());
+  const bool has_miss = has_missed_fault(scenario, run.world());
   say_wrapped(
       {}, verdict_of(trial, claims) + (has_miss ? " A fault did nothing, so the script was not fully tested." : ""));
   print_claims(claims, !trial.health().is_bad(), verbose);

@@ -25,7 +25,8 @@ std::vector<std::string> missed_faults(const Trial& trial) {
     lines.push_back(fmt::format("No fault {}: the first is due at {}, and this answer covers the run up to {}.",
                                 script.front().at > trial.run().until() ? "happened" : "had time to act",
                                 duration_text(script.front().at), duration_text(trial.run().until())));
-  for (std::string& line : missed_fault_lines(trial.world())) lines.push_back(std::move(line));
+  else
+    lines = missed_fault_lines(trial.scenario(), trial.world());
   // Otherwise the line on health says it.
   if (const auto idle = first_idle_slowdown(script, trial.world()); idle && trial.health().is_bad())
     lines.push_back("The " + idle_slowdown_text(*idle, trial.world()) + ".");

@@ -85,7 +85,7 @@ JsonText Assessment::json(Require require) const {
 
 RunFacts facts_of(const Scenario& scenario, const World& world, bool stopped) {
   RunFacts facts{.stopped = stopped, .has_unsupported_input = !scenario.caveats.empty()};
-  facts.has_missed_fault = has_missed_fault(world);
+  facts.has_missed_fault = has_missed_fault(scenario, world);
   for (const Violation& violation : world.violations())
     if (!lists_claim(facts.broken, violation.claim->name)) facts.broken.emplace_back(violation.claim->name);
   const auto add = [&](std::vector<std::string>& list, std::string_view claim) {

@@ -9,6 +9,7 @@
 #include <variant>
 
 #include "core/base/sort_stably.h"
+#include "core/scenario/document/document.h"
 #include "core/sim/observation/missed_steps.h"
 #include "core/text/plain_text.h"
 #include "core/timeline/command_words.h"
@@ -55,6 +56,12 @@ struct MissReason {
   std::string operator()(const command::Inject& c) const {
     return fmt::format("no tap had seen a message from {} to {} that could be forged", name(c.from), name(c.to));
   }
+  std::string operator()(const command::Cut&) const { return "its two sides held no two different nodes"; }
+  std::string operator()(const command::Degrade& c) const { return name(c.from) + " was both ends of the link"; }
+  std::string operator()(const command::Tap& c) const { return name(c.from) + " was both ends of the link"; }
+  std::string operator()(const command::Renew& c) const {
+    return fmt::format("no link of {} uses TLS, so nobody looks at its certificate", name(c.node));
+  }
   std::string operator()(const command::TakeOver&) const { return "the run was taken over already"; }
   std::string operator()(const command::HandBack&) const { return "the run was not taken over"; }
   template <class Other>
@@ -66,15 +73,24 @@ struct MissReason {
   }
 };
 
-}  // namespace
+using TimedReasons = std::vector<std::pair<Time, std::string>>;
 
-bool has_missed_fault(const World& world) {
-  return !world.missed_steps().empty() ||
-         std::any_of(world.strikes().begin(), world.strikes().end(), is_scripted_vacancy);
+TimedReasons late_steps(const Scenario& scenario, const World& world) {
+  const std::vector<ScriptedCommand>& script = scenario.spec.script;
+  const auto is_late = [&](const ScriptedCommand& line) { return line.at >= world.now() && !line.drawn; };
+  if (world.now() < scenario.until || std::none_of(script.begin(), script.end(), is_late)) return {};
+  TimedReasons late;
+  for (const FaultEntry& fault : scenario.document().faults()) {
+    // A search may have taken it out of the script.
+    const auto is_its = [&](const ScriptedCommand& line) { return line.at == fault.at && is_late(line); };
+    if (std::any_of(script.begin(), script.end(), is_its))
+      late.emplace_back(fault.at,
+                        fmt::format("the run ends at {}, before `{}` can act", duration_text(world.now()), fault.verb));
+  }
+  return late;
 }
 
-std::vector<std::string> missed_fault_lines(const World& world) {
-  std::vector<std::pair<Time, std::string>> misses;
+std::vector<std::string> lines_of_misses(const World& world, TimedReasons misses) {
   for (const MissedStep& step : world.missed_steps())
     misses.emplace_back(step.at, std::visit(MissReason{step, world}, step.command));
   for (const Strike& strike : world.strikes())
@@ -88,6 +104,23 @@ std::vector<std::string> missed_fault_lines(const World& world) {
     lines.push_back(fmt::format("{}{} more did nothing.",
                                 world.missed_steps().size() == kMostMissedSteps ? "At least " : "", more));
   return lines;
+}
+
+}  // namespace
+
+bool has_missed_fault(const World& world) {
+  return !world.missed_steps().empty() ||
+         std::any_of(world.strikes().begin(), world.strikes().end(), is_scripted_vacancy);
+}
+
+std::vector<std::string> missed_fault_lines(const World& world) { return lines_of_misses(world, {}); }
+
+bool has_missed_fault(const Scenario& scenario, const World& world) {
+  return has_missed_fault(world) || !late_steps(scenario, world).empty();
+}
+
+std::vector<std::string> missed_fault_lines(const Scenario& scenario, const World& world) {
+  return lines_of_misses(world, late_steps(scenario, world));
 }
 
 }  // namespace netsplit

@@ -70,6 +70,14 @@ class Retries(unittest.TestCase):
             with self.subTest(level):
                 self.assertAlmostEqual(self.failed_share(*nodes, apps), 0.1, delta=0.03)
 
+    def test_servers_whose_other_steps_differ_agree(self):
+        front = (users("servers: lb, rate: 50, attempts: 5"), node("lb", "load_balancer", "backends: [old, new]"),
+                 service("old", self.WRITE), service("auth", "{time: 1ms}"))
+        for new in (service("new", "{time: 1ms}, " + self.WRITE), service("new", "{do: call, to: auth}, " + self.WRITE),
+                    node("new", "service", f"steps: [{self.WRITE}], routes: [{{path: /other, steps: [{self.WRITE}]}}]")):
+            with self.subTest(new):
+                self.assertAlmostEqual(self.failed_share(*front, new), 0.1, delta=0.03)
+
     def test_a_message_that_is_delivered_again_takes_the_same_steps(self):
         text = scenario([node("orders", "queue.producer", "loop: closed, pause: 1ms, messages: 1000"),
                          node("queue", "queue.broker", "visibility: 1s, max_receives: 4"), service("store", "{time: 1ms}"),
@@ -113,6 +121,8 @@ class MissedFaults(unittest.TestCase):
             "heal": "there was no cut",
             "untap, from: s1, to: s2": "there was no tap between s1 and s2",
             "inject, from: s1, to: s2": "no tap had seen a message from s1 to s2 that could be forged",
+            "cut, from: s1, to: s1": "its two sides held no two different nodes",
+            "renew, node: s1, valid: 1s": "no link of s1 uses TLS, so nobody looks at its certificate",
             "hand_back": "the run was not taken over",
             "crash, node: the leader": "there was no leader",
         }.items():
@@ -147,6 +157,22 @@ class MissedFaults(unittest.TestCase):
     def test_a_second_end_of_one_fault_is_named(self):
         run = report(self.script("at: 1s, do: crash, node: s1, for: 500ms", "at: 2s, do: restart, node: s1"))
         self.assertEqual(len(run["missed_faults"]), 1)
+
+    def test_a_step_after_the_end_is_named(self):
+        late = "at: 8s, do: crash, node: s1..s3"
+        for faults in ([late], ["at: 1s, do: crash, node: s1, for: 500ms", late]):
+            text = self.script(*faults)
+            self.assertEqual(report(text)["missed_faults"],
+                             ["A fault at 8 s did nothing, because the run ends at 3 s, before `crash` can act."])
+            for command, *flags in (["run"], ["why"], ["sweep", "--seeds=1..2", "--jobs=1"]):
+                self.assertEqual(netsplit(command, text, "--require=healthy", *flags).returncode, 3, command)
+        self.assertIn("A fault at 8 s did nothing", words(netsplit("run", text)))
+        self.assertNotIn("missed_faults", report(text, "--until=9s"))
+
+    def test_what_may_well_lie_after_the_end_is_not_named(self):
+        for fault, *flags in (["at: 1s, do: crash, node: s1, for: 9s"], ["at: 2500ms, do: crash, node: s1", "--until=2s"],
+                              ["at: 1s, every: 1s, times: 9, do: pause, node: s1, for: 10ms"]):
+            self.assertNotIn("missed_faults", report(self.script(fault), *flags), fault)
 
     def test_many_are_counted(self):
         run = report(self.script("at: 1s, every: 1ms, times: 10, do: heal"))
@@ -199,6 +225,14 @@ class Snapshots(unittest.TestCase):
         answer = netsplit("run", self.snapshot(a="b", b="c", c="d", d="a"), "--mutation=forget_channels")
         self.assertIn("but there are 400 in all", words(answer))
 
+    def test_what_was_not_tested_is_named(self):
+        for fault, said in {
+            '{"at": "650ms", "do": "crash", "node": "b"}': "snapshot 4 of a has not finished, so no claim covers it (b has crashed)",
+            '{"at": "650ms", "do": "tell", "node": "a", "request": {"pay": {"to": "c"}}}':
+                "the `pay` at 650 ms did nothing, because a has no channel to c",
+        }.items():
+            self.assertIn(said, words(netsplit("run", self.snapshot(a="b", b="c", c="a"), f"--set=/faults/-={fault}")))
+
     def test_other_graphs_are_refused(self):
         answer = netsplit("run", self.snapshot(a="b", b="c", c="b"))
         self.assertEqual(answer.returncode, 2)
@@ -228,6 +262,38 @@ class SlowFromTheStart(unittest.TestCase):
         }.items():
             with self.subTest(case):
                 self.assertEqual(report(text)["health"]["status"], "healthy")
+
+    def test_a_route_that_is_slow_by_design_is_no_alarm(self):
+        routes = "routes: [{path: /a, steps: [{time: 1ms}]}, {path: /report, steps: [{do: wait, time: 6s}]}]"
+        for rate in (10, 200):
+            nodes = [users(f"servers: api, rate: {rate}, timeout: 20s, mix: [{{path: /a, weight: 9}}, {{path: /report}}]"),
+                     node("api", "service", "concurrency: 1000, " + routes)]
+            self.assertEqual(report(scenario(nodes))["health"]["status"], "healthy", rate)
+            delay = "{at: 2s, do: degrade, from: users, delay: 4s}"
+            self.assertNotEqual(report(scenario(nodes, [delay]))["health"]["status"], "healthy", rate)
+
+    ASKING = users("servers: api, rate: 3, timeout: 20s")
+    PROVIDER = service("api", "{do: call, to: llm, timeout: 15s}", "concurrency: 100")
+    DATABASE = (service("api", "{do: write, to: db, timeout: 15s}", "concurrency: 100"), node("db", "postgres.server"))
+    RAFT = (node("c1", "kv.client", "timeout: 10s"), "{name: s1..s3, role: raft.server, disk: {sync: 1ms}}")
+
+    def test_what_a_fault_adds_is_not_needed(self):
+        for fault, nodes in {
+            "slow, node: llm, factor: 200": [self.ASKING, self.PROVIDER, node("llm", "third_party.api", "latency: 20ms")],
+            "slow, node: api, factor: 150": [users("servers: api, rate: 0.5, timeout: 20s"),
+                                             "{name: api, role: service, cpu: {cores: 8}, config: {steps: [{time: 10ms}]}}"],
+            "degrade, from: db, delay: 700ms": [self.ASKING, *self.DATABASE],
+            "degrade, from: users, delay: 700ms": [self.ASKING, *self.DATABASE],
+            "degrade, from: c1, delay: 1500ms": self.RAFT,
+        }.items():
+            with self.subTest(fault):
+                self.assertEqual(report(scenario(nodes, [f"{{at: 0s, do: {fault}}}"]))["health"]["status"], "degraded")
+
+    def test_a_fault_that_adds_little_is_not_blamed_for_a_slow_provider(self):
+        both = service("api", "{do: write, to: db}, {do: call, to: llm, timeout: 15s}", "concurrency: 100")
+        nodes = [self.ASKING, both, node("db", "postgres.server"), node("llm", "third_party.api", "latency: 4s")]
+        for fault in ("degrade, from: llm, delay: 500ms", "slow, node: db, factor: 20", "slow, node: llm, factor: 1.5"):
+            self.assertEqual(report(scenario(nodes, [f"{{at: 0s, do: {fault}}}"]))["health"]["status"], "healthy", fault)
 
     def test_requests_that_take_far_longer_than_they_need_are_an_alarm(self):
         for said, text in {

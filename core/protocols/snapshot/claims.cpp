@@ -1,9 +1,15 @@
 #include "core/protocols/snapshot/claims.h"
+#include "core/contracts/spec_roles.h"
 #include "core/protocols/parts/find_by_id.h"
+#include "core/sim/world.h"
+#include "core/text/plain_text.h"
 
 #include <algorithm>
 #include <array>
+#include <optional>
 #include <string>
+#include <utility>
+#include <variant>
 
 namespace netsplit::snapshot {
 namespace {
@@ -30,6 +36,28 @@ void judge_cut(const std::vector<Piece>& pieces, std::vector<Finding>& findings)
                                                std::to_string(sent)});
       return;
     }
+}
+
+std::string unfinished_text(const World& world, NodeId id, const Account& account) {
+  const std::string text =
+      "snapshot " + std::to_string(account.begun) + " of " + name(id) + " has not finished, so no claim covers it";
+  for (const NodeId other : account.config.others)
+    if (is_off(world.state(other)) || world.role(other).as<Account>()->closed)
+      return text + " (" + name(other) + " has crashed)";
+  return text;
+}
+
+/// The script's first such payment.
+std::optional<std::pair<Time, std::string>> payment_without_channel(const WorldSpec& spec) {
+  for (const ScriptedCommand& line : spec.script) {
+    const auto* tell = std::get_if<command::Tell>(&line.command);
+    const auto* pay = tell && line.command.posts.empty() ? tell->request.as<Pay>() : nullptr;
+    const auto* payer = pay ? spec.roles[index_of(tell->node)].as<Account>() : nullptr;
+    if (payer && (pay->to == tell->node || !is_among(payer->config.members, pay->to)))
+      return std::pair(line.at, "the `pay` at " + duration_text(line.at) + " did nothing, because " + name(tell->node) +
+                                    " has no channel to " + name(pay->to));
+  }
+  return std::nullopt;
 }
 
 }  // namespace
@@ -62,6 +90,22 @@ void CutMonitor::observe(NodeId changed, const Role& role, Time, std::vector<Fin
     findings.push_back({&kAllMoneyFound, "snapshot " + std::to_string(account->finished) + " of " + name(changed) +
                                              " finds " + std::to_string(found) + ", but there are " +
                                              std::to_string(there) + " in all"});
+}
+
+HealthProbe untested_probe(const WorldSpec& spec) {
+  std::vector<NodeId> accounts;
+  for_each_of<Account>(spec, [&](NodeId id, const Account&) { accounts.push_back(id); });
+  if (accounts.empty()) return {};
+  return [accounts, payment = payment_without_channel(spec)](const World& world, ProbeReport& report) {
+    const auto untested = [](std::string_view subject) {
+      return HealthCondition{.kind = kNotCheckedKind, .subject = subject, .tolerated = kForever, .starting = true};
+    };
+    for (const NodeId id : accounts)
+      if (const Account& account = *world.role(id).as<Account>(); account.begun > account.finished)
+        report.raise(untested("snapshot"), [&] { return Diagnosis{unfinished_text(world, id, account)}; });
+    if (payment && payment->first <= world.now())
+      report.raise(untested("pay"), [&] { return Diagnosis{payment->second}; });
+  };
 }
 
 }  // namespace netsplit::snapshot

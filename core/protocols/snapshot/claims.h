@@ -4,8 +4,10 @@
 #include <vector>
 
 #include "core/base/label.h"
+#include "core/contracts/health_probe.h"
 #include "core/protocols/snapshot/account.h"
 #include "core/sim/monitor.h"
+#include "core/sim/world_spec.h"
 
 namespace netsplit::snapshot {
 
@@ -33,5 +35,8 @@ struct CutMonitor {
   static std::span<const Label* const> claims();
   void observe(NodeId changed, const Role& role, Time now, std::vector<Finding>& findings);
 };
+
+/// Names what the claims were not tested with: a snapshot that has not finished, and a payment without a channel.
+HealthProbe untested_probe(const WorldSpec& spec);
 
 }  // namespace netsplit::snapshot

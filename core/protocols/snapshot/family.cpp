@@ -48,7 +48,8 @@ const Family& family() {
                                   .roles = kRoles,
                                   .notes = kNotes,
                                   .terms = kTerms,
-                                  .complete_roles = &connect_accounts};
+                                  .complete_roles = &connect_accounts,
+                                  .health_probe = &untested_probe};
   return kFamily;
 }
 

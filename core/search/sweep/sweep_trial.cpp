@@ -43,7 +43,7 @@ TrialResult SweepTrial::result() const {
   result.health = trial_.health().status;
   result.bad_for = trial_.health().bad_for();
   result.failed_to_start = trial_.failed_to_start();
-  result.has_missed_fault = has_missed_fault(trial_.world());
+  result.has_missed_fault = has_missed_fault(trial_.scenario(), trial_.world());
   result.values = watch_.take(trial_, header_.figures);
   return result;
 }

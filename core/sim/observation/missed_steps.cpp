@@ -65,13 +65,21 @@ struct Misses {
     return !world.taps().on(c.from, c.to) && !world.taps().on(c.to, c.from);
   }
   bool operator()(const command::Inject& c) const { return !world.taps().pattern(c.from, c.to); }
+  bool operator()(const command::Cut& c) const {
+    const auto is_first = [&](NodeId id) { return id == c.from.front(); };
+    return c.from.empty() || c.to.empty() ||
+           (std::all_of(c.from.begin(), c.from.end(), is_first) && std::all_of(c.to.begin(), c.to.end(), is_first));
+  }
+  bool operator()(const command::Degrade& c) const { return c.from == c.to; }
+  bool operator()(const command::Tap& c) const { return c.from == c.to; }
+  bool operator()(const command::Renew& c) const {
+    for (std::size_t i = 0; i < world.nodes(); ++i)
+      if (!world.network().channel(c.node, node_id(i)).is_plain()) return false;
+    return true;
+  }
   // These take effect in any state.
-  bool operator()(const command::Cut&) const { return false; }
-  bool operator()(const command::Degrade&) const { return false; }
   bool operator()(const command::Move&) const { return false; }
   bool operator()(const command::MoveAddress&) const { return false; }
-  bool operator()(const command::Tap&) const { return false; }
-  bool operator()(const command::Renew&) const { return false; }
   bool operator()(const command::Roll&) const { return false; }
   bool operator()(const command::Set&) const { return false; }
 };
