@@ -281,6 +281,7 @@ TEST_CASE("a broken history has no tick while it is being checked", "[gallery]")
     for (const char* type : {"invoke", "ok"}) add(kWriters, type, "read", value);
   Visit desk;
   REQUIRE(desk.app->files().open_anything(history, "broken.edn"));
+  desk.open_pane("lesson");
   desk.arrive();
   for (int frame = 0; frame < 20; ++frame) {
     desk.rest(2);
@@ -346,6 +347,8 @@ TEST_CASE("a sample's notice answers its question as the run does, and leaves th
   CHECK_THAT(desk.state("notice"), ContainsSubstring("The payment service"));
   open("manifests");
   CHECK_THAT(desk.state("notice"), ContainsSubstring("stays Pending"));
+  desk.open_pane("lower");
+  desk.rest();
   const Rect notice = desk.widget("notice"), row = desk.widget("console.row.1");
   CHECK((notice.max.y <= row.min.y || notice.min.x >= (row.min.x + row.max.x) / 2));
 }
