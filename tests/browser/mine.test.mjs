@@ -134,6 +134,7 @@ test("a second figure of one scenario is kept beside the first, and its address 
   const { page, errors } = await open(t, { query: "scenario=course/saga", reduced: true });
   for (const [name, caption] of [["saga", "First"], ["saga 2", "Second"]]) {
     await page.evaluate(() => netsplitPage.ask("make_figure"));
+    await widget(page, "maker.make");
     await page.getByLabel("What it shows").fill(caption);
     if (name === "saga") await click(page, Object.keys(await probe(page, "widgets")).find((id) => id.startsWith("maker.control.")));
     await click(page, "maker.make");
