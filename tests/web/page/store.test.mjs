@@ -171,7 +171,7 @@ test("no edit of a scenario is lost, whatever the order of transactions, message
     assertAllStored(words, [...browser.table.values()].flatMap(({ name, text }) => [name, text]), seed);
     for (const { is, isCopy } of tabs.flatMap(({ events }) => events)) reached.add(is === "moved" && isCopy ? "copy" : is);
   }
-  assert.deepEqual([...reached].sort(), ["copy", "moved", "notRemoved", "scenarios", "texts"]);
+  assert.deepEqual([...reached].sort(), ["copy", "erasable", "moved", "notRemoved", "scenarios", "texts"]);
 });
 
 test("no edit of a text is lost, although each tab sees the others' writes late", async () => {
