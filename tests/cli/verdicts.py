@@ -227,7 +227,8 @@ class Snapshots(unittest.TestCase):
 
     def test_what_was_not_tested_is_named(self):
         for fault, said in {
-            '{"at": "650ms", "do": "crash", "node": "b"}': "snapshot 4 of a has not finished, so no claim covers it (b has crashed)",
+            '{"at": "650ms", "do": "crash", "node": "b"}':
+                "snapshot 4 of a has not finished, so no claim covers it (b has crashed)",
             '{"at": "650ms", "do": "tell", "node": "a", "request": {"pay": {"to": "c"}}}':
                 "the `pay` at 650 ms did nothing, because a has no channel to c",
         }.items():

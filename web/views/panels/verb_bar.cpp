@@ -7,7 +7,7 @@
 #include "icons.h"
 #include "imgui_internal.h"
 #include "web/base/words.h"
-#include "web/model/nodes/verbs.h"
+#include "web/model/actions/verbs.h"
 #include "web/model/view_ids.h"
 #include "web/views/scene/paint/paint.h"
 

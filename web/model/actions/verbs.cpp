@@ -1,4 +1,4 @@
-#include "web/model/nodes/verbs.h"
+#include "web/model/actions/verbs.h"
 
 #include <algorithm>
 #include <initializer_list>
