@@ -42,8 +42,10 @@ TEST_CASE("typed text that was undone is kept as a copy when the picture changes
   Shelf shelf;
   design_test::Designer desk(design_test::kSmallService, {1400, 1300}, &shelf);
   REQUIRE(desk.app->files().open_anything(kShop, "shop.yaml"));
+  desk.rest();
   desk.app->ask("draw.begin");
   desk.rest();
+  desk.arrive();
   const std::string typed = std::string(kShop) + "# Ask about the cache.\n";
   REQUIRE(desk.app->designs().write(typed));
   desk.app->ask("undo");

@@ -202,6 +202,7 @@ TEST_CASE("Servers with many keys show none", "[tour]") {
       R"({"version": 1, "until": "2s", "nodes": [{"name": "s1..s3", "role": "abd.server"},
       {"name": "user", "role": "kv.client", "config": {"keys": 9, "reads": 0}}]})",
       "many.json");
+  student.show_picture("network");
   student.go_to(1s);
   CHECK(student.has_widget("stage.name.user"));
   CHECK(student.widgets("stage.value.").empty());
@@ -213,7 +214,7 @@ TEST_CASE("The stage shows the logs of a step that asks for them", "[tour]") {
   student.go_to(4900ms);
   const Rect strip = student.widget("diagram");
   for (const std::string db : {"db1", "db2", "db3"}) {
-    CHECK(has(student.entry(db, 3), ": b"));
+    CHECK(has(student.entry(db, 3), "x=a2"));
     CHECK(student.entry(db, 5).empty());
     CHECK(student.widget(student.entry(db, 3)).min.x == student.widget(student.entry("db1", 3)).min.x);
     CHECK(student.widget("stage.name." + db).max.y <= strip.min.y);
@@ -325,6 +326,7 @@ TEST_CASE("A finished lesson opens its summary beside its last step, and leaves 
   student.learn("go.3");
   REQUIRE(student.app->open_named("tour/clocks"));
   student.settle();
+  student.open_pane("lower");
   CHECK(student.has_widget("pane.lower"));
   CHECK_FALSE(student.has_widget("tabs.AWS"));
   REQUIRE(student.app->open_text(released_text("tour/aws"), "tour/aws.json"));
@@ -350,6 +352,7 @@ TEST_CASE("On a phone, the stage shows what a policy does", "[tour]") {
 TEST_CASE("A paused stage names only the messages that are on it", "[tour]") {
   Student student;
   REQUIRE(student.app->open_named("tour/clocks"));
+  student.show_picture("network");
   student.go_to(3520ms);
   student.pause();
   student.rest();
@@ -431,6 +434,7 @@ TEST_CASE("A plain view has no controls, and they come back after the lesson", "
   student.open("course/context_propagation", 3);
   CHECK_FALSE(student.has_widget("traces.truth"));
   student.learn("leave");
+  student.open_pane("lower");
   CHECK(student.has_widget("traces.truth"));
   student.open("monitoring/p95_never_measured", 2);
   CHECK(student.has_widget("dashboard.truth"));

@@ -57,6 +57,7 @@ TEST_CASE("a shrunk outage says whether it has kept its cause", "[why]") {
       "expect": {"eventually": [{"claim": "Service Restored", "from": "5s", "by": "9s"}]}})",
                               "busy.json"));
   desk.pause();
+  desk.open_pane("lesson");
   desk.app->seek_to(std::chrono::seconds{10});
   desk.arrive();
   desk.rest();
@@ -97,7 +98,8 @@ TEST_CASE("a search can be given up, and then nothing has changed; or its best t
   desk.frame();
   desk.frame();
   REQUIRE(desk.has_widget("shrink.cancel"));
-  desk.click("shrink.cancel");
+  // The claims above the button may still be judged, which moves it.
+  for (int tries = 0; tries < 3 && desk.has_widget("shrink.cancel"); ++tries) desk.click("shrink.cancel");
   desk.rest();
   CHECK(desk.state("hash") == hash);
   CHECK(desk.has_widget("shrink.begin"));

@@ -2,6 +2,7 @@
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 
+#include "core/scenario/teaching/default_diagram.h"
 #include "tests/web/views/diagram/easel.h"
 #include "web/model/diagram/chart_history.h"
 
@@ -72,7 +73,7 @@ TEST_CASE("a chart without series shows the requests, also as a strip", "[full]"
     CHECK_THAT(easel.said(), ContainsSubstring("served: 4 a second now") && ContainsSubstring("failed: 0 a second"));
     CHECK(easel.unreadable().empty());
   }
-  easel.open(Easel::load("course/prometheus_alerts"), DiagramKind::chart);
+  easel.open(Easel::load("course/prometheus_alerts"), picture_of(DiagramKind::chart, false));
   easel.draw(60s);
   CHECK_THAT(easel.said(), ContainsSubstring("No client"));
 }

@@ -107,10 +107,10 @@ TEST_CASE("what is typed is looked for in titles and lessons, in capitals or not
 TEST_CASE("what was typed is taken back letter by letter, and nothing found says how to see all") {
   Desk desk;
   open_gallery(desk);
-  type(desk, "stretchesxqzj");
+  type(desk, "stretchesxqzjxqzj");  // Too far from any word to be taken for a typo.
   CHECK(cards(desk).empty());
   CHECK(desk.has_widget("gallery.all"));
-  for (int i = 0; i < 4; ++i) desk.press(ImGuiKey_Backspace);
+  for (int i = 0; i < 8; ++i) desk.press(ImGuiKey_Backspace);
   desk.rest();
   CHECK(cards(desk) == std::vector<std::string>{"stale_lease_read"});
 }

@@ -2,6 +2,7 @@
 
 #include <catch2/catch_test_macros.hpp>
 
+#include "core/timeline/causal_chain.h"
 #include "tests/web/views/scene/running_system.h"
 #include "tests/web/views/spacetime/story.h"
 
@@ -91,7 +92,7 @@ TEST_CASE("events that no chain connects are concurrent") {
   const Causality causality(recorder, world.nodes(), of);
   RecordId other = of;
   do --other;
-  while (causality.order(recorder, other) != Order::concurrent);
+  while (causality.order(recorder, other) != Order::concurrent || message_between(recorder, other, of));
   const Comparison comparison = compare_events(recorder, world, of, other);
   CHECK(comparison.verdict == "A and B are concurrent");
   CHECK(comparison.reason.find("No chain of messages") == 0);

@@ -172,9 +172,7 @@ class MembersPainter {
     const Type type{canvas_.colours().on_accent, 12, true, Type::Align::centre};
     const Box box = canvas_.box_of(at, claim(*fresh), type).grown(4);
     canvas_.box(box, {.fill = ink_of(fresh->state), .corner = 4});
-    canvas_.begin_moving();
     canvas_.text(at, claim(*fresh), type);
-    canvas_.end_moving();
     canvas_.explain(box, trf("{} tells {}: {}.", moment_.name(packet.from), moment_.name(packet.to), claim(*fresh)));
     return true;
   }

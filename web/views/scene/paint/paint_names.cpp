@@ -102,7 +102,10 @@ std::vector<Name> names_to_place(const Picture& p, const diagram::Canvas& canvas
     const HostSpec& host = p.world().host(c.node);
     Name name{c.node, host.name, {}, 0, type};
     if (c.rank > 0) name.text = shown_name(p, host, roomy);
-    const bool telling = c.rank < 3 && p.frame.disc >= 11 && !(most_are_well && look.tone == Tone::good);
+    // Trouble is named also where diagrams leave a few nodes little room.
+    const bool is_in_trouble = few && (look.tone == Tone::bad || look.tone == Tone::waiting);
+    const bool telling =
+        c.rank < 3 && p.frame.disc >= (is_in_trouble ? 7 : 11) && !(most_are_well && look.tone == Tone::good);
     if (((roomy && few) || telling || c.rank == 0) && !repeats(host.name, look.word) && !p.dims(c.node)) {
       name.word = look.word;
       name.word_colour = look.tone == Tone::plain ? p.colours().muted : p.theme().tone(look.tone);
