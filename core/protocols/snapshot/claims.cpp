@@ -39,7 +39,7 @@ void judge_cut(const std::vector<Piece>& pieces, std::vector<Finding>& findings)
 }
 
 std::string unfinished_text(const World& world, NodeId id, const Account& account) {
-  const std::string text =
+  std::string text =
       "snapshot " + std::to_string(account.begun) + " of " + name(id) + " has not finished, so no claim covers it";
   for (const NodeId other : account.config.others)
     if (is_off(world.state(other)) || world.role(other).as<Account>()->closed)
