@@ -57,6 +57,8 @@ says err 'as in: drill k8s/ --fix drill.diff'
 refused drill b.yaml rendered.yaml
 printf -- '--- a/main.c\n+++ b/main.c\n@@ -1 +1 @@\n-a\n+b\n' >mine.patch
 refused drill a.yaml mine.patch
+diff -u /dev/null a.yaml >by_hand.diff
+refused drill a.yaml by_hand.diff
 refused bash -c '"$0" shrink - --out shrink.out <shrink.out' "$NETSPLIT"
 says err 'is an input'
 

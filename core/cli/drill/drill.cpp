@@ -47,6 +47,11 @@ bool is_earlier_diff(std::string_view path, std::string_view start) {
   if (lines.size() < 3 || !lines[0].starts_with("--- ") || !lines[1].starts_with("+++ ") ||
       !lines[2].starts_with("@@ "))
     return false;
+  // `diff -u` writes other names, and a time after each.
+  const bool has_own_header = lines[0].starts_with("--- a/") || lines[0].starts_with("--- \"a/");
+  if (const std::size_t tab = lines[1].find('\t');
+      !has_own_header || (tab != lines[1].npos && tab + 1 < lines[1].size()))
+    return false;
   // A patch of somebody's source code is a file of another kind. The names of pipes have no ending.
   const std::string_view header = lines[1].substr(0, lines[1].find_last_not_of("\t\"") + 1);
   const std::string patched(header.substr(std::min(header.find("b/"), header.size() - 2) + 2));

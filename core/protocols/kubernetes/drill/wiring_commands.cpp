@@ -118,6 +118,23 @@ void Wiring::check_commands(const Object& workload, const Field& container) {
 }
 
 /// Kubernetes leaves $(NAME) as it is unless the variable is defined, and for another variable defined earlier.
+namespace {
+
+/// A password may have $(NAME) in it by chance. `is_secret`: the variable or the option before this text names a credential.
+bool may_be_part_of_secret(std::string_view text, std::string_view name, bool is_secret) {
+  const std::string reference = fmt::format("$({})", name);
+  const std::size_t at = text.find(reference);
+  if (at == text.npos) return true;
+  const std::string_view before = text.substr(0, at), after = text.substr(at + reference.size());
+  const bool is_whole =
+      (before.empty() || before.ends_with('=') || before.ends_with(':')) && (after.empty() || after.starts_with('@'));
+  const std::size_t equals = before.rfind('=');
+  return !is_whole && (is_secret || after.find('@') != after.npos ||
+                       (equals != before.npos && names_credential(before.substr(0, equals))));
+}
+
+}  // namespace
+
 void Wiring::check_variables(const Object& workload, const Field& container) {
   const std::vector<Field> variables = container["env"].items();
   std::vector<std::string> defined;
@@ -140,9 +157,8 @@ void Wiring::check_variables(const Object& workload, const Field& container) {
       });
       const auto meant =
           std::find_if(defined.begin(), defined.end(), [&](const std::string& each) { return is_typo_of(name, each); });
-      // A password may have such brackets by chance.
-      const bool may_be_in_secret = is_secret && text.value.text() != fmt::format("$({})", name);
-      if (knows_all && !may_be_in_secret) note_missing(fmt::format("the variable {}", name), workload, text.value);
+      if (knows_all && !may_be_part_of_secret(text.value.text(), name, is_secret))
+        note_missing(fmt::format("the variable {}", name), workload, text.value);
       if (!is_later && meant == defined.end()) continue;
       report(workload, {"missing-key", ReportLevel::warning, text.pointer,
                         is_later ? advice::Message("the variable {} is defined only after this line", name)
@@ -155,8 +171,12 @@ void Wiring::check_variables(const Object& workload, const Field& container) {
     check_text(variable["value"], names_credential(variable.value["name"].text()));
     defined.emplace_back(variable.value["name"].text());
   }
+  bool follows_credential = false;
   for (const char* list : {"command", "args"})
-    for (const Field& word : container[list].items()) check_text(word);
+    for (const Field& word : container[list].items()) {
+      check_text(word, follows_credential);
+      follows_credential = word.value.text().starts_with('-') && names_credential(word.value.text());
+    }
 }
 
 /// Names that lead to a container or a volume of the same pod.
