@@ -63,8 +63,7 @@ class World {
   /// With the labels that it has now. Holds until a node moves.
   const HostSpec& host(NodeId id) const { return (*hosts_)[index_of(id)]; }
   const std::vector<HostSpec>& hosts() const { return *hosts_; }
-  /// The node of this name, or kNobody.
-  NodeId find(std::string_view name) const;
+  NodeId find(std::string_view name) const;  ///< The node of this name, or kNobody.
   const Role& role(NodeId id) const { return node(id).role; }
   HostState state(NodeId id) const { return node(id).state; }
   const HostClock& clock(NodeId id) const { return node(id).clock; }
@@ -96,8 +95,7 @@ class World {
   std::uint32_t config_changes() const { return config_changes_; }
   std::uint32_t new_versions() const { return new_versions_; }
   bool syncing(NodeId id) const { return node(id).disk.writing; }
-  /// The disk image that a power cut would leave now.
-  const Value& durable(NodeId id) const;
+  const Value& durable(NodeId id) const;  ///< The disk image that a power cut would leave now.
   const Network& network() const { return network_; }
   const Domains& domains() const { return domains_; }
   std::size_t nodes_of(DomainId owner) const;  ///< that are there, running or not
@@ -112,8 +110,7 @@ class World {
   const std::vector<Monitor>& monitors() const { return monitors_; }
   /// Whom commands found that were aimed at posts.
   const Strikes& strikes() const { return strikes_; }
-  /// The first steps of the script that hit nothing. Posts that nobody held are among the strikes instead.
-  const std::vector<MissedStep>& missed_steps() const { return *missed_steps_; }
+  const std::vector<MissedStep>& missed_steps() const { return *missed_steps_; }  ///< The first that hit nothing.
   /// Who holds this post now, in its newest term; nobody whose host is off.
   std::vector<NodeId> holders(const Post& post) const;
   /// True if this node is the very same in both worlds' memory: then it is equal. (May be false for equal ones.)
@@ -125,8 +122,7 @@ class World {
   /// Each message in flight, in no particular order.
   void for_each_packet(const std::function<void(const Packet&)>& visit) const;
   std::size_t packets_in_flight() const { return in_flight_; }
-  /// When the next event is due; kForever if nothing will ever happen.
-  Time next_event() const;
+  Time next_event() const;  ///< When the next event is due; kForever if nothing will ever happen.
 
   /// Hash of every record so far. It identifies a run: links and the recorded runs of the tests hold it.
   std::uint64_t records_hash() const { return records_hash_.value(); }
