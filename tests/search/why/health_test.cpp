@@ -87,7 +87,9 @@ TEST_CASE("a long tail is dated from when its requests began to wait") {
     {"name": "users", "role": "service.client", "config": {"servers": "api", "rate": 10, "timeout": "30s", "patience": "60s",
       "mix": [{"path": "/a", "weight": 97}, {"path": "/b", "weight": 3}]}},
     {"name": "api", "role": "service", "config": {"concurrency": 100, "routes": [{"path": "/a", "steps": [{"do": "wait", "time": "1ms"}]},
-      {"path": "/b", "steps": [{"do": "wait", "time": "12s"}]}]}}]})");
+      {"path": "/b", "steps": [{"do": "call", "to": "far", "timeout": "30s"}]}]}},
+    {"name": "far", "role": "service", "config": {"concurrency": 100, "steps": [{"do": "wait", "time": "1ms"}]}}],
+    "faults": [{"at": "0s", "do": "degrade", "from": "far", "delay": "6s"}]})");
   Trial trial(scenario, {}, scenario.until);
   while (!trial.advance(100'000)) {}
   REQUIRE(trial.health().worst());
