@@ -69,7 +69,7 @@ TEST_CASE("every diagram draws any run under random faults, at any size and in a
   }
 }
 
-TEST_CASE("beyond the reach of the replay, a diagram draws the same present") {
+TEST_CASE("beyond the reach of the replay, a diagram draws the same present", "[full]") {
   struct Case {
     const char* scenario;
     DiagramKind kind;
