@@ -9,7 +9,6 @@
 #include "core/search/statistics.h"
 #include "core/timeline/bill.h"
 #include "web/base/format.h"
-#include "web/base/time_axis.h"
 #include "web/base/words.h"
 
 namespace netsplit {
@@ -100,7 +99,7 @@ std::string comparison_words(const search::FigureSpec& figure, const search::Fig
       median, format_count(c.less), format_count(c.equal), format_count(c.more), format_count(c.seeds), p);
 }
 
-FigureAxis axis_of(const std::vector<SweepCurve>& all, int most) {
+FigureAxis axis_of(const std::vector<SweepCurve>& all) {
   std::optional<std::int64_t> low;
   std::int64_t high = 0;
   for (const SweepCurve& d : all) {
@@ -108,14 +107,13 @@ FigureAxis axis_of(const std::vector<SweepCurve>& all, int most) {
     high = low ? std::max(high, d.runs[d.finite - 1].value) : d.runs[d.finite - 1].value;
     low = std::min(low.value_or(d.runs.front().value), d.runs.front().value);
   }
-  FigureAxis axis{low.value_or(0), high, 1};
+  FigureAxis axis{low.value_or(0), high};
   // The axis includes zero if the values are close to it.
   if (axis.low > 0 && axis.low < axis.high / 2) axis.low = 0;
   if (axis.low == axis.high) {
     axis.low -= axis.low > 0 ? 1 : 0;
     axis.high += 1;
   }
-  axis.step = std::max<std::int64_t>(1, tick_step(Duration{axis.high - axis.low}, most).count());
   return axis;
 }
 

@@ -41,12 +41,11 @@ std::string median_words(const search::FigureSpec& figure, const SweepCurve& cur
 /// p = 0.039".
 std::string comparison_words(const search::FigureSpec& figure, const search::FigureComparison& c);
 
-/// The range of the values of several distributions, with a tick step that gives at most `most` ticks.
+/// The range of the values of several distributions. It is never empty.
 struct FigureAxis {
   std::int64_t low = 0;
   std::int64_t high = 1;
-  std::int64_t step = 1;
 };
-FigureAxis axis_of(const std::vector<SweepCurve>& all, int most);
+FigureAxis axis_of(const std::vector<SweepCurve>& all);
 
 }  // namespace netsplit

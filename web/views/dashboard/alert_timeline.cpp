@@ -16,46 +16,41 @@ constexpr float kLane = 16;
 constexpr std::size_t kListedAtFirst = 3;
 
 /// Three lanes: what happened, what the rules made of it, and when a person was told.
+ChartData lanes_of(const AlertWatch& watch) {
+  ChartData chart{.lanes = {{tr("outage")}, {tr("alert")}, {tr("page")}}};
+  const auto bar = [&](std::size_t lane, Time from, Time to, Tone tone, float thickness) {
+    if (from <= watch.until())
+      chart.lanes[lane].bars.push_back({from, std::clamp(to, from, watch.until()), tone, thickness});
+  };
+  for (const OutageTimeline& outage : watch.report().outages) {
+    const Time over = outage.firing == kForever ? outage.cleared : outage.resolved;
+    bar(0, outage.began, outage.ended, Tone::bad, 0.6f);
+    bar(1, outage.scraped, outage.scraped, Tone::plain, 0.75f);
+    bar(1, outage.pending, std::min(outage.firing, over), Tone::waiting, 0.25f);
+    bar(1, outage.firing, over, Tone::bad, 0.6f);
+    bar(2, outage.paged, outage.page_resolved != kForever ? outage.page_resolved : outage.resolved, Tone::active, 0.6f);
+  }
+  for (const FalsePage& page : watch.report().false_pages) chart.lanes[2].crosses.push_back(page.at);
+  return chart;
+}
+
 void draw_lanes(const PanelContext& context, const AlertWatch& watch, TimeWindow& window) {
-  ImDrawList& out = *ImGui::GetWindowDrawList();
-  const Theme& theme = context.ui.theme;
   const ImVec2 at = ImGui::GetCursorScreenPos();
   const TimeTrack track = track_in(window, {at, {at.x + ImGui::GetContentRegionAvail().x, at.y}});
   draw_time_ruler(context, window, track, at.y);
   const Rect lanes{{track.left, at.y + kRuler}, {track.right, at.y + kRuler + 3 * kLane}};
+  const ChartData chart = lanes_of(watch);
+  ChartLook look = look_in_run(context, chart, track);
+  look.faults = {};
+  look.tick_words = nullptr;
+  PaneCanvas pane(context, {{at.x, lanes.min.y}, lanes.max});
+  paint_chart(pane.canvas, look);
   ImGui::SetCursorScreenPos(lanes.min);
   if (ImGui::InvisibleButton("lanes", {std::max(1.0f, lanes.width()), lanes.height()}) && ImGui::IsMouseReleased(0) &&
       ImGui::GetIO().MouseDragMaxDistanceSqr[0] < 36)
     context.ask(request::Seek{track.moment(ImGui::GetIO().MousePos.x)});
   context.ui.log.add("dashboard.alerts", lanes.min, lanes.max);
   focus_ring(context.ui, lanes.min, lanes.max, 2);
-  out.AddRectFilled(lanes.min, lanes.max, context.colours().background);
-  float y = lanes.min.y;
-  for (const char* name : {tr("outage"), tr("alert"), tr("page")}) {
-    draw_text_right(out, context.fonts().regular12, {track.left - 6, y}, context.colours().muted, name);
-    y += kLane;
-  }
-  const auto bar = [&](float lane, Time from, Time to, Tone tone, float thick) {
-    if (from > watch.until()) return;
-    const float middle = lanes.min.y + kLane * (lane + 0.5f);
-    out.AddRectFilled({track.x(from), middle - thick / 2},
-                      {std::max(track.x(from) + 3, track.x(std::min(to, watch.until()))), middle + thick / 2},
-                      theme.tone(tone));
-  };
-  out.PushClipRect(lanes.min, lanes.max, true);
-  for (const OutageTimeline& outage : watch.report().outages) {
-    const Time over = outage.firing == kForever ? outage.cleared : outage.resolved;
-    bar(0, outage.began, outage.ended, Tone::bad, 10);
-    bar(1, outage.scraped, outage.scraped, Tone::plain, 12);
-    bar(1, outage.pending, std::min(outage.firing, over), Tone::waiting, 4);
-    bar(1, outage.firing, over, Tone::bad, 10);
-    bar(2, outage.paged, outage.page_resolved != kForever ? outage.page_resolved : outage.resolved, Tone::active, 10);
-  }
-  for (const FalsePage& page : watch.report().false_pages)
-    draw_icon(out, context.fonts().icon16, {track.x(page.at), lanes.max.y - kLane / 2}, theme.tone(Tone::waiting),
-              ICON_X);
-  draw_moment(context, track, lanes.min.y, lanes.max.y);
-  out.PopClipRect();
   ImGui::SetCursorScreenPos(at);
   ImGui::Dummy({1, lanes.max.y - at.y});
 }

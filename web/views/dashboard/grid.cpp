@@ -78,13 +78,10 @@ std::optional<std::size_t> draw_body(const dashboard::PanelLook& look, Rect body
     draw_text_cut(out, font, body.min, body.width(), ink(notes.front().tone), notes.front().text + more);
     body.min.y += 16;
   }
-  switch (look.panel.kind) {
-    case Panel::Kind::time_series: return draw_time_series(look, body);
-    case Panel::Kind::heat_map: draw_heat_map(look, body); break;
-    case Panel::Kind::table: draw_table(look, body); break;
-    case Panel::Kind::stat:
-    case Panel::Kind::gauge: draw_figures(look, body); break;
-  }
+  if (has_time_axis(look.panel)) return draw_over_time(look, body);
+  PaneCanvas pane(context, body);
+  is_figure(look.panel) ? paint_figures(pane.canvas, look.panel, look.reading)
+                        : paint_table(pane.canvas, look.panel, look.reading);
   return std::nullopt;
 }
 

@@ -2,32 +2,30 @@
 #include <optional>
 
 #include "web/views/common/time_track.h"
-#include "web/views/plots/series.h"
+#include "web/views/plots/chart_painter.h"
 
+// A chart in a pane of the workbench.
 namespace netsplit {
 
-/// What one plot is drawn with.
-struct ChartLook {
-  const ChartData& data;
-  const ChartData* ghost = nullptr;  ///< the same plot of another run, drawn behind it
-  std::string_view ghost_words;      ///< that run's label: "attempts 4"
-  const TimeTrack& track;
-  Time read_at{};  ///< the moment whose values the legend shows
-  std::string_view id;
-  bool can_close = true;
+/// A part of the current window, to paint on.
+struct PaneCanvas {
+  PaneCanvas(const PanelContext& context, Rect rect);
+  diagram::Meaning meaning;
+  diagram::Canvas canvas;
 };
 
-/// What the reader did to it.
+/// With the run's moment, faults and selection.
+ChartLook look_in_run(const PanelContext& context, const ChartData& data, const TimeTrack& track);
+
+/// What the reader did to a chart, and what it says.
 struct ChartAnswer {
   std::optional<Time> hovered;
   std::optional<Time> sought;
   float scrolled = 0;  ///< a finger pushed the column of plots by this
-  bool closed = false;
+  std::string words;   ///< for screen readers
 };
 
-inline constexpr float kChartGutter = 64;  ///< left of a plot, for its values
-
-/// A title with a legend that tells the values, and the plot below it.
-ChartAnswer draw_chart(const PanelContext& context, const ChartLook& look, Rect rect);
+/// Paints it as a control: dragging in the plot seeks, and a node's name in the legend selects the node.
+ChartAnswer draw_chart(const PanelContext& context, const std::string& id, const ChartLook& look, Rect rect);
 
 }  // namespace netsplit

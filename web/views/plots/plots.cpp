@@ -6,7 +6,6 @@
 
 #include "core/formats/formats.h"
 #include "icons.h"
-#include "implot.h"
 #include "web/base/words.h"
 #include "web/views/plots/chart.h"
 
@@ -16,6 +15,7 @@ namespace {
 constexpr float kLeast = 124;  ///< least height of a chart with its title
 constexpr float kMost = 240;
 constexpr float kGap = 10;
+constexpr float kLeftMargin = 12;
 constexpr float kRightMargin = 16;
 constexpr float kPixelsAPart = 8;
 
@@ -27,10 +27,7 @@ float chart_height(float room, std::size_t count) {
 
 }  // namespace
 
-PlotsView::PlotsView(std::shared_ptr<TimeWindow> window)
-    : window_(std::move(window)), plots_(ImPlot::CreateContext()) {}
-
-PlotsView::~PlotsView() { ImPlot::DestroyContext(plots_); }
+PlotsView::PlotsView(std::shared_ptr<TimeWindow> window) : window_(std::move(window)) {}
 
 /// Picks the default charts, until the reader has chosen some.
 void PlotsView::follow(const PanelContext& context) {
@@ -101,14 +98,18 @@ void PlotsView::gather(Gathered& into, const ChartChoice& choice, const Timeline
 }
 
 ChartAnswer PlotsView::draw_one(const PanelContext& context, Chart& chart, const TimeTrack& track,
-                                const std::string& id, Rect rect) {
+                                const std::string& id, Rect rect, float corner) {
   const float width = track.right - track.left;
   gather(chart.own, chart.choice, context.timeline, context.index, stamp_, width);
   const auto behind = context.futures.behind();
   if (behind) gather(chart.ghost, chart.choice, *behind->run.timeline, behind->run.index, ghost_stamp_, width);
-  const Time read_at = hovered_.value_or(context.world().now());
-  const std::string_view words = behind ? behind->words : std::string_view();
-  return draw_chart(context, {chart.own.data, behind ? &chart.ghost.data : nullptr, words, track, read_at, id}, rect);
+  ChartLook look = look_in_run(context, chart.own.data, track);
+  look.ghost = behind ? &chart.ghost.data : nullptr;
+  look.ghost_words = behind ? behind->words : std::string_view();
+  look.pointed = hovered_;
+  look.corner = corner;
+  look.tick_words = nullptr;
+  return draw_chart(context, id, look, rect);
 }
 
 void PlotsView::draw_column(const PanelContext& context, const TimeTrack& track) {
@@ -116,20 +117,26 @@ void PlotsView::draw_column(const PanelContext& context, const TimeTrack& track)
   const float height = chart_height(room.y, charts_.size());
   const float width = room.x;
   const ImVec2 origin = ImGui::GetCursorScreenPos();
+  const ButtonLook cross{
+      .icon = ICON_X, .tip = tr("Remove this plot"), .kind = ButtonKind::quiet, .toggle = true, .height = 22};
+  const float corner = button_width(context.ui, cross);
   std::optional<Time> hovered;
   std::optional<std::size_t> closed;
   for (std::size_t i = 0; i < charts_.size(); ++i) {
-    const ImVec2 min{origin.x, origin.y + static_cast<float>(i) * (height + kGap)};
-    const ImVec2 max{min.x + width, min.y + height};
+    const ImVec2 min{origin.x + kLeftMargin, origin.y + static_cast<float>(i) * (height + kGap)};
+    const ImVec2 max{origin.x + width, min.y + height};
     if (!ImGui::IsRectVisible(min, max)) continue;
     const std::string id = "plot." + std::to_string(i);
     ImGui::PushID(static_cast<int>(i));
-    const ChartAnswer answer = draw_one(context, charts_[i], track, id, {min, max});
+    // The button comes first, so that it has the pointer where a finger's size makes it reach into the plot.
+    ImGui::SetCursorScreenPos({max.x - corner, min.y + 11 - button_height(context.ui, cross) / 2});
+    if (button(context.ui, id + ".close", cross)) closed = i;
+    ChartAnswer answer = draw_one(context, charts_[i], track, id, {min, max}, corner);
     ImGui::PopID();
     if (answer.hovered) hovered = answer.hovered;
     if (answer.sought) context.ask(request::Seek{*answer.sought});
     if (answer.scrolled != 0) ImGui::SetScrollY(ImGui::GetScrollY() + answer.scrolled);
-    if (answer.closed) closed = i;
+    lines_.push_back(std::move(answer.words));
   }
   ImGui::SetCursorScreenPos(origin);
   ImGui::Dummy({width, static_cast<float>(charts_.size()) * (height + kGap) - kGap});
@@ -139,7 +146,7 @@ void PlotsView::draw_column(const PanelContext& context, const TimeTrack& track)
 }
 
 void PlotsView::draw(const PanelContext& context) {
-  ImPlot::SetCurrentContext(plots_);
+  lines_.clear();
   follow(context);
   window_->follow(whole_span(context), context.world().now());
   const ImVec2 origin = ImGui::GetCursorScreenPos();
@@ -156,7 +163,7 @@ void PlotsView::draw(const PanelContext& context) {
                                          : tr("Nothing has happened yet. Press play, and lines grow here."));
     return;
   }
-  const TimeTrack track{*window_, origin.x + kChartGutter, origin.x + room.x - kRightMargin};
+  const TimeTrack track{*window_, origin.x + kLeftMargin + kChartGutter, origin.x + room.x - kRightMargin};
   draw_time_ruler(context, *window_, track, origin.y + top);
   ImGui::SetCursorScreenPos({origin.x, origin.y + top + kRuler});
   ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, ImVec2(0, 0));

@@ -7,8 +7,7 @@
 #include "web/views/common/time_track.h"
 #include "web/views/common/view.h"
 #include "web/views/plots/chart.h"
-
-struct ImPlotContext;
+#include "web/views/plots/series.h"
 
 namespace netsplit {
 
@@ -17,12 +16,12 @@ namespace netsplit {
 class PlotsView final : public View {
  public:
   explicit PlotsView(std::shared_ptr<TimeWindow> window);
-  ~PlotsView() override;
 
   void draw(const PanelContext& context) override;
   void draw_tools(const PanelContext& context, float right, float y) override;
   ImVec2 padding() const override { return {0, 0}; }
   std::optional<std::pair<Time, Time>> stretch() const override { return std::pair(window_->from(), window_->to()); }
+  std::vector<std::string> lines() const override { return lines_; }
 
  private:
   /// What was gathered for a plot last.
@@ -46,7 +45,7 @@ class PlotsView final : public View {
   void gather(Gathered& into, const ChartChoice& choice, const Timeline& timeline, const RunIndex& index,
               std::uint64_t stamp, float width) const;
   ChartAnswer draw_one(const PanelContext& context, Chart& chart, const TimeTrack& track, const std::string& id,
-                       Rect rect);
+                       Rect rect, float corner);
   void draw_column(const PanelContext& context, const TimeTrack& track);
   float draw_buttons(const PanelContext& context, float right, float y);
   void draw_chooser(const PanelContext& context);
@@ -54,7 +53,6 @@ class PlotsView final : public View {
   void draw_field_choices(const PanelContext& context);
 
   std::shared_ptr<TimeWindow> window_;
-  ImPlotContext* plots_ = nullptr;
   std::vector<Chart> charts_;
   bool chosen_ = false;  ///< the reader has chosen the plots, so the defaults no longer apply
   std::string scenario_;
@@ -63,6 +61,7 @@ class PlotsView final : public View {
   std::size_t usual_samples_ = 0;  ///< for how many samples the usual plots were found
   std::optional<Time> hovered_;    ///< in one of the plots: all of them tell their values then
   std::string search_;
+  std::vector<std::string> lines_;  ///< one for each plot in sight
 };
 
 }  // namespace netsplit

@@ -1,8 +1,5 @@
 #include "web/views/plots/replay_chart.h"
 
-#include <algorithm>
-#include <cmath>
-
 #include "web/base/words.h"
 
 namespace netsplit {
@@ -30,14 +27,12 @@ ChartData chart_of_curve(const search::Curve& curve, Tone tone) {
       chart.unit.kind = ChartUnit::Kind::flag;
       break;
   }
-  Line& line = chart.lines.emplace_back(Line{.name = tr("this run"), .tone = tone, .has_tone = true, .y = {}});
+  Line& line = chart.lines.emplace_back(Line{.name = tr("this run"), .tone = tone});
   for (const double value : curve.values) {
     chart.x.push_back(static_cast<double>(curve.step.count()) * static_cast<double>(line.y.size()));
     line.y.push_back(scale * value);
-    if (std::isnan(value)) continue;
-    chart.empty = false;
-    chart.highest = std::max(chart.highest, scale * value);
   }
+  chart.measure();
   return chart;
 }
 

@@ -3,7 +3,7 @@
 #include <string>
 
 #include "core/search/why/episode_findings.h"
-#include "web/views/plots/series.h"
+#include "web/views/plots/chart_data.h"
 
 namespace netsplit {
 

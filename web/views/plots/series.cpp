@@ -1,7 +1,5 @@
 #include "web/views/plots/series.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <cmath>
 #include <limits>
@@ -25,20 +23,8 @@ constexpr std::uint64_t kP99 = 990'000;
 double number(std::int64_t n) { return static_cast<double>(n); }
 double seconds(Duration d) { return number(d.count()) / 1e9; }
 
-Line toned(std::string name, Tone tone) {
-  Line line;
-  line.name = std::move(name);
-  line.tone = tone;
-  line.has_tone = true;
-  return line;
-}
-
-Line hued(std::string name, std::uint64_t hue) {
-  Line line;
-  line.name = std::move(name);
-  line.hue = hue;
-  return line;
-}
+Line toned(std::string name, Tone tone) { return {.name = std::move(name), .tone = tone}; }
+Line hued(std::string name, std::uint64_t hue) { return {.name = std::move(name), .hue = hue}; }
 
 /// The intervals in which events are counted, each made of several index bins. The unfinished interval is left out
 /// because its rate is not known yet, unless it is the only one.
@@ -218,7 +204,7 @@ std::string title_of(const std::string& path) {
 void make_band(ChartData& chart, std::size_t nodes) {
   std::vector<Line> all = std::move(chart.lines);
   chart.lines = {hued("lowest", 0), hued("middle", 0), hued("highest", 0)};
-  chart.band = true;
+  chart.form = ChartData::Form::band;
   chart.note = trf("{} nodes, {}", nodes, chart.note);
   std::vector<double> values;
   for (std::size_t i = 0; i < chart.x.size(); ++i) {
@@ -269,46 +255,7 @@ void gather_field(ChartData& chart, const ChartChoice& choice, const Timeline& t
   if (many) make_band(chart, chart.lines.size());
 }
 
-void measure(ChartData& chart) {
-  for (const Line& line : chart.lines) {
-    for (const double value : line.y) {
-      if (std::isnan(value)) continue;
-      chart.lowest = chart.empty ? value : std::min(chart.lowest, value);
-      chart.highest = chart.empty ? value : std::max(chart.highest, value);
-      chart.empty = false;
-    }
-  }
-}
-
-std::string short_number(double value) {
-  const double size = std::abs(value);
-  if (size >= 1e6) return fmt::format("{:.3g} M", value / 1e6);
-  if (size >= 1e5) return fmt::format("{:.0f} k", value / 1e3);
-  if (value == std::floor(value)) {
-    const std::string digits = format_count(static_cast<std::uint64_t>(size));
-    return value < 0 ? "\xe2\x88\x92" + digits : digits;
-  }
-  return size >= 100 ? fmt::format("{:.0f}", value) : fmt::format("{:.3g}", value);
-}
-
-bool ends_with(std::string_view text, std::string_view end) {
-  return text.size() >= end.size() && text.substr(text.size() - end.size()) == end;
-}
-
 }  // namespace
-
-std::string format_value(double value, const ChartUnit& unit) {
-  if (std::isnan(value)) return "\xe2\x80\x93";
-  switch (unit.kind) {
-    case ChartUnit::Kind::per_second: return short_number(value) + " /s";
-    case ChartUnit::Kind::duration_ns: return short_duration(Duration{std::llround(value)});
-    case ChartUnit::Kind::money: return money_text(std::llround(value));
-    case ChartUnit::Kind::flag: return value > 0.5 ? "yes" : "no";
-    case ChartUnit::Kind::count: break;
-  }
-  if (unit.name == "\xe2\x80\xb0") return short_number(value / 10) + " %";
-  return unit.name.empty() ? short_number(value) : short_number(value) + " " + unit.name;
-}
 
 ChartData gather_chart(const ChartChoice& choice, const Timeline& timeline, const RunIndex& index, ChartRange range) {
   ChartData chart;
@@ -323,33 +270,8 @@ ChartData gather_chart(const ChartChoice& choice, const Timeline& timeline, cons
     case ChartChoice::What::field:
     case ChartChoice::What::behind: gather_field(chart, choice, timeline, range); break;
   }
-  measure(chart);
+  chart.measure();
   return chart;
-}
-
-double value_at(const ChartData& chart, const Line& line, Time at) {
-  const auto after = std::upper_bound(chart.x.begin(), chart.x.end(), number(at.count()));
-  if (after == chart.x.begin()) return kNone;
-  return line.y[static_cast<std::size_t>(after - chart.x.begin()) - 1];
-}
-
-ValueAxis value_axis(const ChartData& chart, int ticks) {
-  ValueAxis axis;
-  if (chart.unit.kind == ChartUnit::Kind::flag) return axis;
-  const bool far_from_zero = chart.lowest > 0 && chart.highest - chart.lowest < chart.highest * 0.2;
-  const bool counted = chart.unit.kind == ChartUnit::Kind::count;
-  const double low = chart.lowest < 0 || (counted && far_from_zero) ? chart.lowest : 0;
-  const double wanted = std::max(chart.highest - low, 1e-9) / std::max(1, ticks);
-  double step = std::pow(10.0, std::floor(std::log10(wanted)));
-  for (const double digit : {1.0, 2.0, 5.0, 10.0}) {
-    if (step * digit < wanted * (1 - 1e-9)) continue;
-    step *= digit;
-    break;
-  }
-  axis.step = std::max(step, 1.0);
-  axis.low = std::floor(low / axis.step) * axis.step;
-  axis.high = std::max(axis.low + axis.step, std::ceil(chart.highest / axis.step) * axis.step);
-  return axis;
 }
 
 std::vector<FieldName> field_names(const FieldHistory& fields) {
@@ -376,7 +298,7 @@ std::vector<ChartChoice> usual_charts(const Timeline& timeline, const RunIndex& 
       std::any_of(recorder.operations().begin(), recorder.operations().end(), is_request))
     out.insert(out.end(), {{What::throughput, {}, kNobody}, {What::latency, {}, kNobody}});
   for (const FieldName& field : field_names(timeline.fields())) {
-    if (field.nodes < 2 || !ends_with(field.path, "commit index")) continue;
+    if (field.nodes < 2 || !field.path.ends_with("commit index")) continue;
     out.insert(out.end(), {{What::field, field.path, kNobody}, {What::behind, field.path, kNobody}});
     break;
   }

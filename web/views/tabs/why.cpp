@@ -328,9 +328,10 @@ void WhyView::draw_curves(const PanelContext& context, std::size_t explanation, 
   const Rect rect{corner, {std::min(right, corner.x + kWidestWhyText), corner.y + kHeightOfCurves}};
   window_.follow(until_, context.world().now());
   const TimeTrack track{window_, rect.min.x + kChartGutter, rect.max.x};
-  const std::string id = fmt::format("why.curves.{}", explanation);
-  const ChartAnswer answer =
-      draw_chart(context, {chart->run, &chart->replay, chart->change, track, context.world().now(), id, false}, rect);
+  ChartLook look = look_in_run(context, chart->run, track);
+  look.ghost = &chart->replay;
+  look.ghost_words = chart->change;
+  const ChartAnswer answer = draw_chart(context, fmt::format("why.curves.{}", explanation), look, rect);
   if (answer.sought) context.ask(request::Seek{*answer.sought});
   ImGui::SetCursorScreenPos({below.x, std::max(below.y, rect.max.y + 8)});
   ImGui::Dummy({0, 0});

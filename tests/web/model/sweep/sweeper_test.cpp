@@ -183,9 +183,9 @@ TEST_CASE("a curve holds every run once, in order, and what never came to be at 
   CHECK(figure_text(figures.front(), curves[0].quantile(500'000).value) == "never");
   CHECK(curves[1].share_at(static_cast<double>(curves[1].quantile(500'000).value)) >= 0.5);
   CHECK(curves[1].share_at(-1) == 0);
-  const FigureAxis axis = axis_of(curves, 5);
+  const FigureAxis axis = axis_of(curves);
   CHECK(axis.low == 0);
-  CHECK((axis.high - axis.low) / axis.step <= 5);
+  CHECK(axis.high >= curves[1].runs.back().value);
   const auto failing = failing_trials(sweeper, 3);
   REQUIRE(failing.size() == 3);
   CHECK(failing.front().words == "Open seed 1 with s2..s5/config/election_timeout_max=150ms: Leader elected is broken");

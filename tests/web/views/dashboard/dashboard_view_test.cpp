@@ -294,7 +294,7 @@ TEST_CASE("a click in the legend shows one curve alone, and does not seek", "[da
   const std::string all = desk.text_at(190s);
   const auto click_legend = [&] {
     const Rect panel = desk.widget("dashboard.panel.0");
-    desk.click(ImVec2{panel.min.x + 100, panel.max.y - 8});
+    desk.click(ImVec2{panel.min.x + 100, panel.min.y + 30});
     return desk.text();
   };
   CHECK_THAT(click_legend(), ContainsSubstring("Shown alone: "));

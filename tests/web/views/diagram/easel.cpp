@@ -74,6 +74,17 @@ void Easel::paint(bool has_words) {
   ImGui::Render();
 }
 
+const diagram::Meaning& Easel::sketch(Point size, const std::function<void(diagram::Canvas&)>& painter) {
+  size_ = size;
+  meaning_ = {};
+  ImGui::GetIO().DisplaySize = {size.x, size.y};
+  ImGui::NewFrame();
+  diagram::Canvas canvas(*ImGui::GetBackgroundDrawList(), theme_, {{}, size}, meaning_);
+  painter(canvas);
+  ImGui::Render();
+  return meaning_;
+}
+
 std::vector<ImU32> Easel::pixels_without_words() {
   paint(false);
   std::vector<ImU32> pixels(static_cast<std::size_t>(size_.x * size_.y));

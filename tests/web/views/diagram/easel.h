@@ -1,4 +1,5 @@
 #pragma once
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -33,6 +34,8 @@ class Easel {
   /// Seeks, and draws. `beat` is that of Moment.
   const diagram::Meaning& draw(Time at, Point size = kEmbed, Duration beat = {});
   const diagram::Meaning& draw_end(Point size = kEmbed) { return draw(to, size); }
+  /// Draws with a painter that is no primitive.
+  const diagram::Meaning& sketch(Point size, const std::function<void(diagram::Canvas&)>& painter);
   /// The last picture once more, without its texts.
   std::vector<ImU32> pixels_without_words();
 

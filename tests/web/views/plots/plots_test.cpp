@@ -41,6 +41,13 @@ TEST_CASE("a click in a plot goes to that moment") {
   CHECK(number(p, "furthest_ns") == furthest);
 }
 
+TEST_CASE("screen readers are told the values of the plots in sight") {
+  Plots p;
+  p.idle(2);
+  CHECK(p.page.mirror.find("Operations (every ") != std::string::npos);
+  CHECK(p.page.mirror.find("/s at most. failed: ") != std::string::npos);
+}
+
 TEST_CASE("a field is looked for, plotted for each node, and its plots are taken away again") {
   Plots p;
   // Only what is in sight is counted: there must be room for more.

@@ -48,7 +48,7 @@ TEST_CASE("a press on a point of a curve opens the run that it stands for") {
   const std::vector<SweepCurve> curves = curves_of(swept.own, 0);
   REQUIRE(curves.size() == 1);
   const Rect plot = desk.widget("sweep.plot");
-  const FigureAxis axis = axis_of(curves, std::max(1, static_cast<int>(plot.width() / 90)));
+  const FigureAxis axis = axis_of(curves);
   const auto place = [&](std::size_t i) {
     const auto along =
         static_cast<float>(curves[0].runs[i].value - axis.low) / static_cast<float>(axis.high - axis.low);

@@ -36,19 +36,19 @@ Box paint_title(Canvas& canvas, std::string_view title) {
   return room;
 }
 
+void paint_tick(Canvas& canvas, Point at, std::string_view words) {
+  const Type type{canvas.colours().muted, 12, false, Type::Align::centre};
+  const float half = canvas.width_of(words, type) / 2 + 0.5f;
+  canvas.line(at, at + Point{0, 3}, {canvas.colours().faint, 1});
+  canvas.label({std::min(std::max(at.x, canvas.room().min.x + half), canvas.room().max.x - half), at.y + 9.5f}, words,
+               type);
+}
+
 void paint_ticks(Canvas& canvas, const TimeScale& scale, float y, Time zero) {
-  const Stroke stroke{canvas.colours().faint, 1};
-  canvas.line({scale.left, y}, {scale.right, y}, stroke);
+  canvas.line({scale.left, y}, {scale.right, y}, {canvas.colours().faint, 1});
   const Duration step = tick_step(scale.to - scale.from, std::max(3, static_cast<int>(scale.right - scale.left) / 56));
-  for (Duration tick = (scale.from - zero + step - Duration{1}) / step * step; zero + tick <= scale.to; tick += step) {
-    const float x = scale.x(zero + tick);
-    const std::string words = tick_label(tick, step);
-    const Type type{canvas.colours().muted, 12, false, Type::Align::centre};
-    const float half = canvas.width_of(words, type) / 2 + 0.5f;
-    canvas.line({x, y}, {x, y + 3}, stroke);
-    canvas.label({std::min(std::max(x, canvas.room().min.x + half), canvas.room().max.x - half), y + 9.5f}, words,
-                 type);
-  }
+  for (Duration tick = (scale.from - zero + step - Duration{1}) / step * step; zero + tick <= scale.to; tick += step)
+    paint_tick(canvas, {scale.x(zero + tick), y}, tick_label(tick, step));
 }
 
 void paint_nothing(Canvas& canvas, const Box& room, const char* sentence) {

@@ -28,6 +28,8 @@ TimeScale latency_scale(const Canvas& canvas, Duration longest);
 
 /// Draws the title, if there is one, and returns the room under it.
 Box paint_title(Canvas& canvas, std::string_view title);
+/// A notch below `at`, and under it the label if it finds room.
+void paint_tick(Canvas& canvas, Point at, std::string_view words);
 /// A line at `y`, and under it the labels that find room. They count from `zero`.
 void paint_ticks(Canvas& canvas, const TimeScale& scale, float y, Time zero = {});
 void paint_nothing(Canvas& canvas, const Box& room, const char* sentence);

@@ -1,17 +1,12 @@
 #pragma once
-#include <optional>
 #include <vector>
 
 #include "web/model/diagram/chart_history.h"
-#include "web/views/diagram/chart/chart_axis.h"
+#include "web/views/diagram/chart/plot.h"
 
 // A series as geometry, up to one moment.
 namespace netsplit::diagram::chart {
 
-struct Sample {
-  Time at{};
-  std::optional<double> value;  ///< Nothing makes a gap.
-};
 struct Stretch {
   Time begin{};
   Time end{};

@@ -1,8 +1,6 @@
 #include "web/views/diagram/chart/chart_row.h"
 
 #include <algorithm>
-#include <array>
-#include <cmath>
 
 #include "web/base/format.h"
 #include "web/base/words.h"
@@ -14,21 +12,23 @@ namespace {
 class RowPainter {
  public:
   RowPainter(Canvas& canvas, const Frame& frame, const Row& row)
-      : canvas_(canvas), frame_(frame), scale_(frame.scale), row_(row), top_(row.least_top) {
+      : canvas_(canvas), frame_(frame), scale_(frame.scale), row_(row) {
+    const float headroom = std::min(8.0f, row.box.size().y / 6);
+    plot_ = {scale_, row.box.min.y + headroom, row.box.max.y, 0, row.least_top};
     for (const Shown& shown : row.shown) {
       if (!is_plotted(shown.series->spec)) continue;
       lines_.push_back({shown, samples_of(*shown.series, scale_, frame.now, frame.window)});
       for (const Sample& sample : lines_.back().samples) {
-        top_ = std::max(top_, sample.value.value_or(0));
-        bottom_ = std::min(bottom_, sample.value.value_or(0));
+        plot_.high = std::max(plot_.high, sample.value.value_or(0));
+        plot_.low = std::min(plot_.low, sample.value.value_or(0));
       }
       unit_ = std::max(unit_, unit_of(*shown.series));
     }
-    if (top_ <= bottom_) top_ = bottom_ + (unit_ == Amount::Unit::number ? 1 : 1e9);
+    if (plot_.high <= plot_.low) plot_.high = plot_.low + (unit_ == Amount::Unit::number ? 1 : 1e9);
   }
 
   void paint() {
-    const float base = row_.is_plot ? y_of(0) : row_.box.centre().y;
+    const float base = row_.is_plot ? plot_.y(0) : row_.box.centre().y;
     canvas_.line({scale_.left, base}, {scale_.x(frame_.now), base}, {canvas_.colours().hairline, 1});
     for (const Shown& shown : row_.shown)
       if (shown.series->spec.form == Form::band || shown.series->spec.form == Form::faults) paint_bands(shown);
@@ -62,11 +62,6 @@ class RowPainter {
     std::string words;
     Type type;
   };
-
-  float y_of(double value) const {
-    const float headroom = std::min(8.0f, row_.box.size().y / 6);
-    return row_.box.max.y - (row_.box.size().y - headroom) * static_cast<float>((value - bottom_) / (top_ - bottom_));
-  }
 
   Box box_of(const Stretch& stretch) const {
     const float inset =
@@ -117,67 +112,38 @@ class RowPainter {
 
   void paint_scale() {
     const int most = std::clamp(static_cast<int>(row_.box.size().y) / 36, 1, 5);
-    double step = std::pow(10.0, std::floor(std::log10(top_ / (most + 0.99))));
-    for (const double factor : {2.0, 2.5, 2.0})
-      if (top_ / step >= most + 1) step *= factor;
+    const double step = round_step(plot_.high / (most + 0.999));
     if (row_.box.size().y < 36 || !(step >= 0.1)) return;
-    for (int i = 1; i <= most && i * step <= top_; ++i) {
-      const float y = y_of(i * step);
+    for (int i = 1; i <= most && i * step <= plot_.high; ++i) {
+      const float y = plot_.y(i * step);
       canvas_.line({scale_.left, y}, {scale_.x(frame_.now), y}, {faded(canvas_.colours().hairline, 0.6f), 1});
       numbers_.emplace_back(frame_.has_gutter ? Point{scale_.left - 5, y} : Point{scale_.left + 2, y + 8},
                             amount_words(i * step, unit_));
     }
   }
 
-  /// Keeps the names of bands and the numbers of the scale off the line.
-  void paint_piece(const Line& line, std::span<const Point> points) {
-    const bool is_limit = line.shown.series->spec.form == Form::limit;
-    const bool is_filled = line.shown.series->spec.form == Form::held;
-    const float base = y_of(0);
-    for (std::size_t i = 1; i < points.size(); ++i) {
-      const Point a = points[i - 1];
-      const Point b = points[i];
-      if (is_filled && a.x < b.x && b.y < base - 0.5f)
-        canvas_.polygon(std::array{a - Point{0, 0.1f}, b, Point{b.x, base}, Point{a.x, base}},
-                        {.fill = faded(line.shown.colour, 0.25f)});
-      canvas_.reserve(Box{a, a}.joined({b, b}).grown(0.5f));
-    }
-    // Pieces are drawn one by one, since a sharp turn would give a joined line a long spike.
-    const Stroke stroke{line.shown.colour, is_limit ? 1.5f : 2.25f, is_limit};
-    std::size_t begin = 0;
-    for (std::size_t i = 1; i < points.size(); ++i) {
-      if (i + 1 < points.size() && dot(points[i] - points[i - 1], points[i + 1] - points[i]) >= 0) continue;
-      canvas_.path(points.subspan(begin, i + 1 - begin), stroke);
-      begin = i;
-    }
-  }
-
   void paint_line(const Line& line) {
     const ChartSeries& spec = line.shown.series->spec;
-    std::vector<Point> points;
+    const bool is_limit = spec.form == Form::limit;
+    paint_curve(canvas_, plot_, line.samples, {line.shown.colour, is_limit ? 1.5f : 2.25f, is_limit},
+                spec.form == Form::held ? faded(line.shown.colour, 0.25f) : 0);
+    if (line.samples.empty() || !line.samples.back().value) return;
     std::optional<double> greatest;
-    for (const Sample& sample : line.samples) {
-      greatest = std::max(greatest, sample.value);
-      if (sample.value)
-        points.push_back({scale_.x(sample.at), y_of(*sample.value)});
-      else
-        paint_piece(line, std::exchange(points, {}));
-    }
-    paint_piece(line, points);
-    if (points.empty()) return;
-    if (spec.form != Form::limit) canvas_.circle(points.back(), 3.5f, {.fill = line.shown.colour});
+    for (const Sample& sample : line.samples) greatest = std::max(greatest, sample.value);
+    const Point end{scale_.x(line.samples.back().at), plot_.y(*line.samples.back().value)};
+    if (!is_limit) canvas_.circle(end, 3.5f, {.fill = line.shown.colour});
     const Amount::Unit unit = unit_of(*line.shown.series);
     const std::string value = amount_words(line.samples.back().value.value_or(0), unit);
     const std::string most = amount_words(greatest.value_or(0), unit);
     const std::string name = label_of(spec, {});
-    const std::string sentence = spec.form == Form::limit ? trf("{}: the dashed line, at {}.", name, value)
+    const std::string sentence = is_limit ? trf("{}: the dashed line, at {}.", name, value)
                                  : is_rate(spec) && line.shown.series->rate_seconds == 1
                                      ? trf("{}: {} a second now, and {} at most.", name, value, most)
                                      : trf("{}: {} now, and {} at most.", name, value, most);
-    ends_.push_back({points.back().y, label_of(spec, value), label_type(spec, row_, line.shown.colour)});
-    canvas_.explain(canvas_.box_of(points.back(), ends_.back().words, ends_.back().type).grown(6), sentence);
+    ends_.push_back({end.y, label_of(spec, value), label_type(spec, row_, line.shown.colour)});
+    canvas_.explain(canvas_.box_of(end, ends_.back().words, ends_.back().type).grown(6), sentence);
     canvas_.say(sentence);
-    if (spec.form != Form::limit) explain_line(line, name);
+    if (!is_limit) explain_line(line, name);
   }
 
   /// A few places along the line tell its value there.
@@ -190,7 +156,7 @@ class RowPainter {
       next = x + kPitch;
       const std::string value = amount_words(*sample.value, unit_of(*line.shown.series));
       const std::string when = short_duration(sample.at);
-      canvas_.explain(box_around({x, y_of(*sample.value)}, {kPitch, 14}),
+      canvas_.explain(box_around({x, plot_.y(*sample.value)}, {kPitch, 14}),
                       is_rate(line.shown.series->spec) && line.shown.series->rate_seconds == 1
                           ? trf("{}: {} a second at {}.", name, value, when)
                           : trf("{}: {} at {}.", name, value, when));
@@ -259,8 +225,7 @@ class RowPainter {
   const Frame& frame_;
   const TimeScale& scale_;
   const Row& row_;
-  double top_;
-  double bottom_ = 0;
+  Plot plot_;
   Amount::Unit unit_ = Amount::Unit::number;
   std::vector<Line> lines_;
   std::vector<End> ends_;
