@@ -66,9 +66,7 @@ bool is_slowed_by_fault(const World& world, const ClientHealth& client) {
 
 /// Empty if the group is not slow.
 std::string slow_symptom(const World& world, const ClientHealth& client, const RequestLog& log,
-                         std::span<const HealthPeriod> probed, const RunHealth& health) {
-  for (const HealthPeriod& period : probed)
-    if (period.ongoing && period.node == client.node) return period.symptom;
+                         const RunHealth& health) {
   if (is_slowed_by_fault(world, client))
     return fmt::format("requests took {} (median), {}", health_time_text(client.median), parts::kSlowedByFault);
   if (client.succeeded < kLeastForQueues) return {};
@@ -83,11 +81,15 @@ std::string slow_symptom(const World& world, const ClientHealth& client, const R
 void add_slow_throughout(const World& world, const RequestLog& log, std::span<const HealthPeriod> probed,
                          const HealthLimits& limits, RunHealth& health) {
   for (const ClientHealth& client : health.clients) {
-    if (client.succeeded < kLeastForMedian || client.median < kLeastSlow) continue;
+    const auto found = std::find_if(probed.begin(), probed.end(), [&](const HealthPeriod& period) {
+      return period.ongoing && period.node == client.node;
+    });
+    const bool has_slow_median = client.median >= kLeastSlow;
+    if (client.succeeded < kLeastForMedian || (!has_slow_median && found == probed.end())) continue;
     const RequestGroup& group = *std::find_if(log.groups().begin(), log.groups().end(),
                                               [&](const RequestGroup& g) { return g.first == client.node; });
     // A median lags behind a recovery.
-    if (group.newest.succeeded > 0 && 2 * mean_latency_in(group.newest) < kLeastSlow) continue;
+    if (has_slow_median && group.newest.succeeded > 0 && 2 * mean_latency_in(group.newest) < kLeastSlow) continue;
     const RequestBucket& first = group.buckets.empty() ? group.newest : *group.buckets.begin();
     HealthPeriod period{.kind = std::string(HealthPeriod::kSlow), .subject = client.name};
     period.from = std::max(Time{}, first.from - mean_latency_in(first));
@@ -95,7 +97,7 @@ void add_slow_throughout(const World& world, const RequestLog& log, std::span<co
     period.ongoing = health.at - period.to <= std::max(limits.interval, client.median);
     if (period.ongoing) period.to = health.at;
     if (period.length() <= limits.tolerated) continue;
-    period.brief = slow_symptom(world, client, log, probed, health);
+    period.brief = found != probed.end() ? found->symptom : slow_symptom(world, client, log, health);
     if (period.brief.empty()) continue;
     period.symptom = client.name + ": " + period.brief;
     period.alarm = true;

@@ -11,6 +11,7 @@
 #include "core/base/rng.h"
 #include "core/contracts/slow_requests.h"
 #include "core/contracts/spec_roles.h"
+#include "core/protocols/parts/health/own_time.h"
 #include "core/protocols/parts/health/slowdown.h"
 #include "core/protocols/parts/service/routes.h"
 #include "core/protocols/parts/service/service.h"
@@ -27,9 +28,10 @@ namespace {
 struct Needed {
   Duration usual{};    ///< Three in four take at most so long.
   Duration longest{};  ///< But for one in 500.
-  /// False if they reach a store or a provider, whose own time is left out.
+  /// False if they reach a store or a provider. Of those, only the time that a provider states is counted.
   bool is_whole = true;
   parts::Slowdown slowdown = {};
+  std::vector<NodeId> providers = {};  ///< Those that state their time.
 };
 
 /// Draws how long a request takes that is alone in a system without faults. In doubt it gives too much: steps side by side add up,
@@ -50,7 +52,9 @@ class LoneRequest {
     Needed needed{times[times.size() * 3 / 4], times[times.size() * 499 / 500], is_whole_, total_};
     needed.slowdown.on_the_way /= std::ssize(times);
     needed.slowdown.among_servers /= std::ssize(times);
-    if (has_unslowed_provider_) needed.slowdown.factor = Ratio::one();
+    for (const auto& [provider, samples] : own_times_)
+      if (!samples.empty()) needed.providers.push_back(provider);
+    if (has_unexplained_server_) needed.slowdown.factor = Ratio::one();
     return needed;
   }
 
@@ -102,16 +106,22 @@ class LoneRequest {
     return message(from, to, bytes) + replication + message(to, from, 0);
   }
 
+  Duration call_provider(NodeId from, NodeId to, std::int64_t bytes) {
+    total_.most_round_trips = 1;
+    const auto [entry, is_new] = own_times_.try_emplace(to);
+    if (is_new) entry->second = parts::own_times_of(world_.role(to));
+    const std::vector<Duration>& times = entry->second;
+    // One that does not state its time may be slow by design, and then a fault elsewhere explains nothing.
+    if (times.empty() && world_.slowness(to) <= Ratio::one()) has_unexplained_server_ = true;
+    const Duration own = times.empty() ? Duration{} : times[static_cast<std::size_t>(rng_.below(times.size()))];
+    return exchange(from, {&to, 1}, bytes) + std::min(own, kCap);
+  }
+
   Duration call(NodeId from, std::span<const NodeId> servers, std::int64_t bytes, const RequestHead& head, int hops) {
     is_known_ = is_known_ && !servers.empty() && hops < kMostHops && ++visits_ < kMostVisits;
     if (!is_known_) return {};
     const NodeId to = servers[static_cast<std::size_t>(rng_.below(servers.size()))];
-    if (!world_.role(to).as<Service>() && !world_.role(to).as<LoadBalancer>()) {
-      total_.most_round_trips = 1;
-      // It may be slow by design, and then a fault elsewhere explains nothing.
-      has_unslowed_provider_ = has_unslowed_provider_ || world_.slowness(to) <= Ratio::one();
-      return exchange(from, {&to, 1}, bytes);
-    }
+    if (!world_.role(to).as<Service>() && !world_.role(to).as<LoadBalancer>()) return call_provider(from, to, bytes);
     add_to(total_.on_the_way, parts::added_round_trip(world_, from, to));
     Duration time = message(from, to, bytes);
     if (const auto* service = world_.role(to).as<Service>()) {
@@ -169,7 +179,8 @@ class LoneRequest {
   int visits_ = 0;
   bool is_known_ = true;
   bool is_whole_ = true;
-  bool has_unslowed_provider_ = false;
+  bool has_unexplained_server_ = false;
+  std::map<NodeId, std::vector<Duration>> own_times_;
   parts::Slowdown total_;  ///< Of all draws.
   std::map<std::pair<NodeId, NodeId>, parts::Slowdown> slowdowns_;
 };
@@ -191,11 +202,14 @@ class NeededTimeProbe {
       if (!watched.needed) continue;
       if (p99 <= watched.needed->longest / 2 * 3)
         report.raise(cause(parts::kSlowByDesignKind, world, watched.node), [] { return Diagnosis{}; });
-      check_median(world, watched.node, *client, *watched.needed, report);
+      if (!check_median(world, watched.node, *client, *watched.needed, report))
+        check_tail(world, watched.node, *client, *watched.needed, report);
     }
   }
 
  private:
+  static constexpr std::uint64_t kLeastForUsual = 20;  ///< Of fewer requests, most may be of a slow kind by chance.
+
   struct Watched {
     NodeId node = kNobody;
     std::uint32_t config_changes = 0;  ///< These two say when `needed` was found.
@@ -215,16 +229,31 @@ class NeededTimeProbe {
     watched = {watched.node, world.config_changes(), client.ok, needed};
   }
 
-  static void check_median(const World& world, NodeId node, const Client& client, const Needed& needed,
+  /// Returns whether the median is too high.
+  static bool check_median(const World& world, NodeId node, const Client& client, const Needed& needed,
                            ProbeReport& report) {
-    constexpr std::uint64_t kLeastForUsual = 20;  // Of fewer requests, most may be of a slow kind by chance.
     const Duration median{client.latency.quantile_ppm(500'000)};
     const Duration time = client.ok < kLeastForUsual ? needed.longest : needed.usual;
-    if (needed.is_whole ? median < slow_from(time) : !needed.slowdown.explains(median, time)) return;
+    if (needed.is_whole ? median < slow_from(time) : !needed.slowdown.explains(median, time)) return false;
     report.raise(cause(kSlowerThanNeededKind, world, node), [&] {
       return Diagnosis{fmt::format("requests took {} (median), {}", rough_text(median),
                                    needed.is_whole ? "although their steps and links need about " + rough_text(time)
                                                    : std::string(parts::kSlowedByFault))};
+    });
+    return true;
+  }
+
+  /// A slowed provider that only some requests reach leaves the median as it is.
+  static void check_tail(const World& world, NodeId node, const Client& client, const Needed& needed,
+                         ProbeReport& report) {
+    parts::Slowdown slowdown;
+    for (const NodeId provider : needed.providers)
+      slowdown.factor = std::max(slowdown.factor, world.slowness(provider));
+    const Duration tail{client.latency.quantile_ppm(950'000)};
+    if (client.ok < 5 * kLeastForUsual || !slowdown.explains(tail, needed.longest)) return;
+    report.raise(cause(kSlowerThanNeededKind, world, node), [&] {
+      return Diagnosis{
+          fmt::format("one request in twenty took {} or more, {}", rough_text(tail), parts::kSlowedByFault)};
     });
   }
 
