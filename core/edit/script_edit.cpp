@@ -88,7 +88,8 @@ Patch without_scripted(const Scenario& scenario, std::size_t command) {
   assert(origins.size() <= scenario.spec.script.size());
   const CommandOrigin& out = origins[command];
   const FaultEntry& fault = document.faults()[out.line];
-  const std::size_t begun = commands_in_a_turn(fault) / (fault.lasts > Duration{} ? 2 : 1);
+  const bool ends = std::holds_alternative<Duration>(fault["for"].value);
+  const std::size_t begun = commands_in_a_turn(fault) / (ends ? 2 : 1);
 
   std::vector<Datum> lines;
   if (out.turn > 0) lines.push_back(repeated(fault, 0, out.turn));

@@ -4,11 +4,14 @@
 
 #include <algorithm>
 #include <iterator>
+#include <set>
+#include <tuple>
 #include <variant>
 
 #include "core/base/label.h"
 #include "core/protocols/catalog.h"
 #include "core/protocols/parts/service/workflow_view.h"
+#include "core/text/words.h"
 
 namespace netsplit {
 namespace {
@@ -94,6 +97,30 @@ bool has_step_by_chance(const WorldSpec& spec, std::span<const PlacedCommand> co
       if (std::any_of(view.steps->begin(), view.steps->end(), is_by_chance)) return true;
   }
   return has_command<sets_a_chance>(spec, commands);
+}
+
+/// The verb of the command that ends this fault; empty if there is none.
+std::string_view ending_of(const Command& command) {
+  constexpr std::pair<std::string_view, std::string_view> kEndings[] = {
+      {"crash", "restart"}, {"kill", "restart"}, {"stop", "restart"},  {"crash_loop", "restart"}, {"pause", "resume"},
+      {"cut", "heal"},      {"tap", "untap"},    {"set", "roll_back"}, {"create", "remove"},      {"remove", "create"}};
+  const std::string_view verb = label_of(command).name;
+  for (const auto& [fault, ending] : kEndings)
+    if (verb == fault) return ending;
+  return is_one_of(verb, "slow degrade step_clock drift_clock move_address") ? verb : std::string_view();
+}
+
+bool has_fault_of_no_length(const WorldSpec& spec, std::span<const PlacedCommand>) {
+  std::set<std::tuple<Time, std::string_view, NodeId, NodeId>> endings;
+  for (const ScriptedCommand& line : spec.script) {
+    const auto* link = std::get_if<command::Degrade>(&static_cast<const AnyCommand&>(line.command));
+    const std::string_view verb = label_of(line.command).name;
+    const NodeId node = verb == "cut" ? kNobody : node_of(line.command);
+    const NodeId other = link ? link->to : kNobody;
+    if (endings.contains({line.at, verb, node, other})) return true;
+    endings.emplace(line.at, ending_of(line.command), node, other);
+  }
+  return false;
 }
 
 constexpr auto kChangesRecords = Correction::Changes::records;

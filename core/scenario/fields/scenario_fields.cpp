@@ -172,7 +172,7 @@ struct Repeat {
   Time at{};
   Duration every{};
   std::int64_t times = 1;
-  Duration lasts{};
+  std::optional<Duration> lasts;  ///< Nothing if it never ends.
   DomainId by = kNoDomain;
   Duration pace{};
   std::int64_t batch = 1;
@@ -199,7 +199,7 @@ void add_fault(Fields& f, ScenarioDraft& d, CommandDraft command, const Repeat& 
   f.check_that(r.batch == 1 || r.pace > Duration::zero(), R"(found "batch" without "pace", expected both)");
   f.check_that(r.batch == 1 || r.by == kNoDomain,
                R"(found "batch" beside "made_by", expected one of them: a domain changes one node at a time)");
-  const bool needs_name = command.verb == "set" && command.name.empty() && r.lasts > Duration::zero();
+  const bool needs_name = command.verb == "set" && command.name.empty() && r.lasts;
   for (std::int64_t i = 0; i < r.times; ++i) {
     for (Post& post : command.posts) post.line = d.aimed_lines + 1;
     d.aimed_lines += command.posts.empty() ? 0 : 1;
@@ -209,7 +209,7 @@ void add_fault(Fields& f, ScenarioDraft& d, CommandDraft command, const Repeat& 
     if (command.verb == "cut" && command.name.empty()) command.name = fmt::format("cut {}", script.size() + 1);
     // The name stays the same when other lines of the script are taken out.
     if (needs_name)
-      command.name = fmt::format("#{:08x}", hash_of(std::pair(command.config, std::pair(at, r.lasts))) >> 32);
+      command.name = fmt::format("#{:08x}", hash_of(std::pair(command.config, std::pair(at, *r.lasts))) >> 32);
     const auto add = [&](Time first, std::vector<Command> commands) {
       Time next = first;
       std::int64_t added = 0;
@@ -222,8 +222,15 @@ void add_fault(Fields& f, ScenarioDraft& d, CommandDraft command, const Repeat& 
       }
     };
     add(at, build_commands(command, nodes));
-    if (r.lasts > Duration::zero()) add(at + r.lasts, undo_commands(command, nodes));
+    if (r.lasts) add(at + *r.lasts, undo_commands(command, nodes));
   }
+}
+
+/// Only a moment can be read as left out, but the reference and the schema call this a duration.
+void length_field(Fields& f, std::optional<Duration>& lasts) {
+  constexpr std::string_view kDoc = "How long until it ends by itself; never when left out.";
+  Duration whole_run = kLongest;
+  f.reading() ? f.moment("for", lasts, kDoc) : f.duration("for", whole_run, 0s, kLongest, kDoc);
 }
 
 void fault_fields(Fields& f, ScenarioDraft& d) {
@@ -243,8 +250,7 @@ void fault_fields(Fields& f, ScenarioDraft& d) {
                  "How long after one node it is the next one's turn, if several are named.");
       g.integer("batch", r.batch, 1, kMostScenarioNodes, "With `pace`: how many nodes have their turn together.");
     }
-    if (can_be_undone(verb))
-      g.duration("for", r.lasts, 0s, kLongest, "How long until it ends by itself; never when left out.");
+    if (can_be_undone(verb)) length_field(g, r.lasts);
   });
   if (!f.reading()) return;
   if (!by.empty()) r.by = domain_called(f, d, by);
