@@ -379,6 +379,7 @@ Expected<Source> open_drilled(const AlertsRequest& request, drill::Script& scrip
   for (const std::string& clause : unknown) scenario.caveats.emplace_back().text = clause;
   remarks.assumptions = plan.assumptions;
   remarks.notes = plan.notes;
+  remarks.notes.insert(remarks.notes.end(), plan.left_out.begin(), plan.left_out.end());
   return Source{std::move(scenario), std::nullopt};
 }
 

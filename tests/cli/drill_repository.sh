@@ -18,7 +18,8 @@ sed 's/replicas: 3/replicas: COUNT/; s/web/sample/g' "$sound" >repo/examples/app
 status 3 drill repo
 says out 'unknown:repo/examples/app.yaml'
 status 0 drill repo --exclude examples/
-status 0 drill repo --exclude 'a*.yaml'
+status 0 drill repo --exclude 'a*.yaml' --format sarif
+says out '--exclude leaves out 1: repo/examples/app.yaml.'
 single >repo/examples/app.yaml
 status 1 drill repo
 says out 'one-replica:deployment/web@repo/examples'
@@ -100,6 +101,34 @@ mkdir -p many/env && single >many/web.yaml
 for name in $(seq 12) production; do cp -r chart "many/env/$name"; done
 status 1 drill many
 [ "$(sed '/^ 1\. /q' out | grep -c 'has to be rendered')" = 13 ] || fail "not all sets are named before the findings"
+
+# Hidden manifests are named, and other hidden files are not.
+mkdir -p dotted/{.deploy/base,.github} && cp "$sound" dotted
+printf 'on: push\n' >dotted/.github/ci.yaml
+printf 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: settings}\n' >dotted/.settings.yaml
+single api >dotted/.api.yaml
+single shop >dotted/.deploy/base/shop.yaml
+status 3 drill dotted
+says out 'dotted/.api.yaml has a workload, but is hidden'
+says out 'dotted/.deploy has a workload, but is hidden'
+says out 'hidden and so left out: dotted/.settings.yaml.'
+! grep -q github out || fail "a hidden folder without manifests is named"
+status 0 drill dotted --exclude .deploy --exclude .api.yaml
+says out '--exclude leaves out 2'
+status 1 drill dotted dotted/.api.yaml --exclude .deploy
+! grep -q 'is hidden' out || fail "a file that was named is called hidden"
+
+# A limit on faults is part of the answer.
+for i in {10..21}; do
+  echo "---
+{apiVersion: apps/v1, kind: Deployment, metadata: {name: app$i}, spec: {replicas: 2, selector: {matchLabels: {app: app$i}},
+  template: {metadata: {labels: {app: app$i}, annotations: {linkerd.io/inject: enabled}},
+    spec: {containers: [{name: app, image: example/app$i, ports: [{containerPort: 80}]}]}}}}
+---
+{apiVersion: v1, kind: Service, metadata: {name: app$i}, spec: {selector: {app: app$i}, ports: [{port: 80, name: http}]}}"
+done >twelve.yaml
+drill twelve.yaml --time 1ms --format sarif >out 2>err
+says out 'has reached its limit, and is not tried on 2 more: deployment/app20, deployment/app21.'
 
 echo 'workloads: {deployment/a: singleton}' >.netsplit-drill.yaml
 "$NETSPLIT" cure repo/a.yaml --seeds 1..2 >out 2>err

@@ -173,10 +173,11 @@ std::string drill_sarif(const drill::Report& report, std::string_view page, std:
     if (rules.insert(result.rule).second) put_sarif_rule(json, result);
   json.end().end().end().array("invocations").object().put("executionSuccessful", report.complete);
   json.array("toolConfigurationNotifications");
-  for (const std::string& line : report.excused()) {
-    put_sarif_text(json.object().put("level", "note"), "message", line);
-    json.end();
-  }
+  for (const std::vector<std::string>& lines : {report.excused(), report.left_out})
+    for (const std::string& line : lines) {
+      put_sarif_text(json.object().put("level", "note"), "message", line);
+      json.end();
+    }
   json.end().end().end().array("results");
   for (const SarifResult& result : results) {
     json.break_line().object().put("ruleId", result.rule).put("level", drill::level_word(result.level));

@@ -14,9 +14,12 @@
 #include "core/cli/program.h"
 #include "core/cli/project.h"
 #include "core/cli/traces.h"
+#include "core/k8s/workloads.h"
 #include "core/scenario/document/document.h"
 #include "core/scenario/settings.h"
 #include "core/search/drill/plan.h"
+#include "core/text/cursor.h"
+#include "core/text/document.h"
 #include "core/text/plain_text.h"
 #include "core/text/text_encoding.h"
 #include "core/text/words.h"
@@ -98,20 +101,57 @@ bool configures_a_tool(std::string_view text) {
   return has_any;
 }
 
-/// A folder's own files come before those of the folders in it.
-void list_files(const std::string& folder, int depth, std::span<const std::string> excludes,
-                std::vector<std::string>& paths, std::vector<std::string>& excluded) {
+std::string listed_path(const std::filesystem::path& path) { return path.lexically_normal().generic_string(); }
+
+/// The files and folders in it whose names begin with a dot, sorted. Git's own are left out.
+std::vector<std::string> hidden_entries(const std::string& folder) {
+  std::vector<std::string> paths;
+  if (is_outside_project(folder)) return paths;
+  std::error_code error;
+  for (std::filesystem::directory_iterator entry(folder, error), end; !error && entry != end; entry.increment(error))
+    if (const std::string name = entry->path().filename().string(); name.starts_with('.') && name != ".git")
+      paths.push_back(listed_path(entry->path()));
+  std::sort(paths.begin(), paths.end());
+  return paths;
+}
+
+struct FolderTree {
+  std::vector<std::string> files;  ///< A folder's own come before those of the folders in it.
+  std::vector<std::string> excluded;
+  std::vector<std::string> hidden;  ///< Files and folders. The latter are not entered.
+};
+
+void list_files(const std::string& folder, int depth, std::span<const std::string> excludes, FolderTree& tree) {
   const FolderListing listing = list_folder(folder, kAnyEnding);
   for (const std::string& path : listing.files)
-    (is_excluded(path, excludes) ? excluded : paths)
-        .push_back(std::filesystem::path(path).lexically_normal().generic_string());
+    (is_excluded(path, excludes) ? tree.excluded : tree.files).push_back(listed_path(path));
+  for (const std::string& path : hidden_entries(folder))
+    (is_excluded(path, excludes) ? tree.excluded : tree.hidden).push_back(path);
   if (!listing.folders.empty() && depth == kDeepestFolder)
     throw BadDrillInput{folder, {"", fmt::format("found folders more than {} deep, expected fewer", kDeepestFolder)}};
   for (const std::string& inner : listing.folders)
     if (is_excluded(inner, excludes))
-      excluded.push_back(std::filesystem::path(inner).lexically_normal().generic_string() + '/');
+      tree.excluded.push_back(listed_path(inner) + '/');
     else if (!inner.ends_with("/node_modules"))
-      list_files(inner, depth + 1, excludes, paths, excluded);
+      list_files(inner, depth + 1, excludes, tree);
+}
+
+enum class ManifestContent : std::uint8_t { none, objects, workloads };
+
+ManifestContent manifest_content(const std::string& path) {
+  std::error_code unknown;
+  if (!has_ending(path, kDrillEndings) || !std::filesystem::is_regular_file(path, unknown)) return {};
+  const auto read = decode_text(peek_file(path, kLongestYaml).value_or(""));
+  const auto* text = std::get_if<std::string>(&read);
+  if (!text || !contains_any(*text, {"apiVersion"}) || !contains_any(*text, {"kind"}) || configures_a_tool(*text))
+    return {};
+  const auto is_workload = [](const Cursor& object) { return k8s::is_workload_kind(object["kind"].text()); };
+  for (const Datum& document : Document::lenient_yaml(*text).values) {
+    const std::vector<Cursor> items = Cursor(document)["items"].each();
+    if (is_workload(Cursor(document)) || std::any_of(items.begin(), items.end(), is_workload))
+      return ManifestContent::workloads;
+  }
+  return ManifestContent::objects;
 }
 
 class SourceReader {
@@ -123,6 +163,7 @@ class SourceReader {
   std::vector<std::string> encrypted;
   std::vector<std::string> unlisted;
   std::vector<std::string> excluded;
+  std::vector<std::string> hidden;
   bool has_repository = false;
   std::vector<std::string> notes;
   std::optional<BadDrillInput> unsupported;  ///< The first file that was left out and is of a well-known kind.
@@ -150,8 +191,11 @@ class SourceReader {
 
  private:
   void add_folder(const std::string& folder) {
-    std::vector<std::string> paths;
-    list_files(folder, 0, request_.excludes, paths, excluded);
+    FolderTree tree;
+    list_files(folder, 0, request_.excludes, tree);
+    const std::vector<std::string>& paths = tree.files;
+    excluded.insert(excluded.end(), tree.excluded.begin(), tree.excluded.end());
+    for (const std::string& path : tree.hidden) add_hidden(path);
     const Repository repository = find_deployable_sets(paths, request_.render);
     for (const auto& [path, target] : repository.namespaces) sources.namespaces[name_in_reports(path)] = target;
     const bool is_repository = path_exists(folder + "/.git") || !list_folder(folder, {}).folders.empty();
@@ -178,6 +222,33 @@ class SourceReader {
                                            "list it there, drill it by itself, or add --exclude");
       else
         unlisted.push_back(name);
+  }
+
+  /// Hidden files are mostly other tools' settings and caches, so they are not drilled. But a manifest must not vanish there.
+  void add_hidden(const std::string& path) {
+    const ManifestContent content = unnamed_content(path, 0);
+    const std::string name = name_in_reports(path);
+    if (content == ManifestContent::objects) hidden.push_back(name);
+    if (content == ManifestContent::workloads)
+      sources.unjudged.emplace(name, name + " has a workload, but is hidden; name it to drill it, or add --exclude");
+  }
+
+  /// The most that a file or a folder holds, apart from what the request names or excludes.
+  ManifestContent unnamed_content(const std::string& path, int depth) const {
+    std::error_code unknown;
+    const auto is_named = [&](const std::string& word) { return std::filesystem::equivalent(path, word, unknown); };
+    if (is_option_file(path) || is_excluded(path, request_.excludes) ||
+        std::any_of(request_.words.begin(), request_.words.end(), is_named))
+      return {};
+    if (!is_folder(path)) return manifest_content(path);
+    if (depth == kDeepestFolder || path.ends_with("/node_modules") || std::filesystem::is_symlink(path, unknown))
+      return {};
+    const FolderListing listing = list_folder(path, kDrillEndings);
+    ManifestContent most{};
+    for (const std::vector<std::string>& entries : {listing.files, listing.folders, hidden_entries(path)})
+      for (const std::string& entry : entries)
+        if (most != ManifestContent::workloads) most = std::max(most, unnamed_content(entry, depth + 1));
+    return most;
   }
 
   /// A repository also has templates, examples and other tools' files. None of them may hide the findings of the rest.
@@ -311,7 +382,10 @@ std::optional<drill::Sources> read_drill_sources(const DrillRequest& request, st
   if (!reader.excluded.empty())
     warnings.push_back(
         one_line(fmt::format("--exclude leaves out {}: {}.", reader.excluded.size(), fmt::join(reader.excluded, ", ")),
-                 request.verbose ? 20'000 : 300));
+                 request.verbose || request.format == "sarif" ? 20'000 : 300));
+  if (!reader.hidden.empty())
+    warnings.push_back(
+        fmt::format("These have manifests, but are hidden and so left out: {}.", fmt::join(reader.hidden, ", ")));
   if (!reader.unlisted.empty())
     warnings.push_back(fmt::format("These files are left out, because no kustomization lists them: {}.",
                                    fmt::join(reader.unlisted, ", ")));

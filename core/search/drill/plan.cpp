@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
+#include <set>
 #include <utility>
 
 #include <fmt/ranges.h>
@@ -379,6 +381,25 @@ class SystemPlanner {
       first_unreadable_;  ///< If the other files do not run without it, this is the error to report.
 };
 
+/// Takes out the faults that a family's limit has left without steps, and names those that no other slice has.
+void remove_untried_faults(Plan& plan) {
+  const auto is_untried = [](const DrillFault& fault) { return fault.steps.empty() && fault.name != kWithoutFault; };
+  std::set<std::pair<std::size_t, std::string>> seen;
+  for (const Slice& slice : plan.slices)
+    for (const DrillFault& fault : slice.script.faults)
+      if (!is_untried(fault)) seen.emplace(slice.system, fault.name);
+  std::map<std::string, std::vector<std::string>> parts_by_kind;
+  for (Slice& slice : plan.slices) {
+    for (const DrillFault& fault : slice.script.faults)
+      if (is_untried(fault) && seen.emplace(slice.system, fault.name).second)
+        parts_by_kind[fault.kind].push_back(fault.part);
+    std::erase_if(slice.script.faults, is_untried);
+  }
+  for (const auto& [kind, parts] : parts_by_kind)
+    plan.left_out.push_back(fmt::format("The fault \"{}\" has reached its limit, and is not tried on {} more: {}.",
+                                        kind, parts.size(), fmt::join(parts, ", ")));
+}
+
 }  // namespace
 
 Expected<Scenario> load_with(const Script& script, const DrillFault& fault, const LoadOptions& options) {
@@ -422,6 +443,7 @@ Expected<Plan> plan_drill(const Sources& sources, const Plan* earlier) {
       plan.unjudged.emplace(plan.systems[i].set.empty() ? "files" : plan.systems[i].set,
                             stray.empty() ? error->line() : stray);
   }
+  remove_untried_faults(plan);
   for (const Slice& slice : plan.slices) {
     plan.add(slice.remarks);
     plan.seeds = std::max(plan.seeds, slice.seeds);
@@ -440,6 +462,7 @@ Expected<Slice> plan_pages(const Sources& sources, const System& system, const s
   Plan plan;
   plan.systems = {system};
   if (auto error = SystemPlanner(sources, 0, nullptr, plan).add_for_pages(workload)) return *std::move(error);
+  remove_untried_faults(plan);
   return std::move(plan.slices[0]);
 }
 

@@ -121,6 +121,9 @@ class FaultLister {
     if (subject_.scope == kPacked) fault.name = "with the worst placement, " + fault.name;
   }
 
+  /// The plan names a fault without steps in the report, and does not run it.
+  void leave_last_fault_untried() { faults_.back().steps.clear(); }
+
   void list_losses() {
     const auto priorities = cluster_.store->all(Kind::priority_class);
     const Duration watched = priorities.begin() == priorities.end() ? kNoticed : kReplaced;
@@ -214,12 +217,13 @@ class FaultLister {
     constexpr std::size_t kMostScaled = 3;
     std::size_t scaled = 0;
     for (const health::LiveWorkload& workload : cluster_.inventory.workloads) {
-      if (!serves_requests(workload) || ++scaled > kMostScaled) continue;
+      if (!serves_requests(workload)) continue;
       const Key& key = workload.object->key;
       const FaultStep step =
           kubectl("scale", Datum::map({{"object", key.text()}, {"namespace", key.space}, {"replicas", 0}}));
       faults_.push_back(
           {std::string(kScaleToZero), workload.name + " is scaled to zero", {step}, kNoticed, {}, workload.name});
+      if (++scaled > kMostScaled) leave_last_fault_untried();
     }
   }
 
@@ -255,7 +259,7 @@ class FaultLister {
     std::size_t failing = 0;
     for (const health::LiveWorkload& workload : cluster_.inventory.workloads) {
       if (!serves_requests(workload)) continue;
-      if (workload.pods.size() < 2 || !model_.may_scale(workload.name) || ++failing > kMostFailingPods) continue;
+      if (workload.pods.size() < 2 || !model_.may_scale(workload.name)) continue;
       const std::string& name = workload.object->key.name;
       const FaultStep step{.action = FaultStep::Action::tell,
                            .nodes = {"the host of " + name},
@@ -269,6 +273,7 @@ class FaultLister {
                          {},
                          workload.name});
       faults_.back().met_no_request = &no_pod_has_failed_a_request;
+      if (++failing > kMostFailingPods) leave_last_fault_untried();
     }
   }
 
@@ -345,11 +350,14 @@ class FaultLister {
       for (const Image& image : *cluster_.images)
         for (const service::Step& step : image.service.steps) {
           const health::LiveWorkload* callee = step.to.empty() ? workload_behind(step.balance.name) : nullptr;
-          if (callee && (deep ? !image.deep_probes.empty() && chosen.size() < kMostSlow : chosen.empty()) &&
+          if (callee && (deep ? !image.deep_probes.empty() : chosen.empty()) &&
               std::count(chosen.begin(), chosen.end(), callee) == 0)
             chosen.push_back(callee);
         }
-    for (const health::LiveWorkload* workload : chosen) add_slow_dependency(*workload);
+    for (std::size_t i = 0; i < chosen.size(); ++i) {
+      add_slow_dependency(*chosen[i]);
+      if (i >= kMostSlow) leave_last_fault_untried();
+    }
   }
 
   const health::LiveWorkload* workload_behind(const std::string& host) const {
