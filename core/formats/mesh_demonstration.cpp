@@ -183,14 +183,15 @@ bool is_needed(const Datum& document, const Shown& shown) {
 
 std::string demonstration_scenario(std::span<const std::string> files, const mesh::Mesh& mesh,
                                    const mesh::ConfigFinding& finding) {
-  const auto kept = mesh::documents_to_keep(files);
+  mesh::StandIns stand_ins;
+  const auto kept = mesh::documents_to_keep(files, stand_ins);
   const auto* documents = std::get_if<std::vector<Datum>>(&kept);
   if (!documents) return {};
   Shown shown = *finding.demonstration;
   Datum objects = Datum::list();
   for (const Datum& document : *documents)
     if (is_needed(document, shown)) objects.add({}, document);
-  for (mesh::HttpRequest& request : shown.requests) mesh::put_stand_ins(request, objects);
+  for (mesh::HttpRequest& request : shown.requests) mesh::put_stand_ins(request, stand_ins);
   std::string space = shown.path[0].service.space;
   if (is_about_endpoints(shown)) {
     space = finding.origin.space;  // A DestinationRule may hold only for callers in its own namespace.

@@ -124,7 +124,8 @@ void take_documents(Objects& objects, std::vector<Document> documents) {
 }
 
 void read_objects(Objects& objects, std::span<const std::string> files, const ReadOptions& options) {
-  std::vector<Document> documents = load_documents(files, options, objects.refusals);
+  StandIns stand_ins;
+  std::vector<Document> documents = load_documents(files, options, objects.refusals, stand_ins);
   if (options.product)
     set_product(objects, *options.product);
   else

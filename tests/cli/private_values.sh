@@ -70,6 +70,41 @@ lacks invented-bullace "the drill's report"
 status 0 "$NETSPLIT" mesh route unmarked_route.yaml --host web --header 'x-preview: invented-bullace-31'
 says out 'spec.http[0]'
 
+# A link is the same whatever the value, so it cannot be guessed from it.
+mkdir other
+sed s/invented-bullace-31/4711/ unmarked_route.yaml >other/unmarked_route.yaml
+[ "$(cd other && "$NETSPLIT" link unmarked_route.yaml 2>/dev/null)" = "$link" ] || fail "the link depends on the value"
+
+# The user's own clients still meet the rule.
+cat >denied.yaml <<'YAML'
+apiVersion: networking.istio.io/v1
+kind: VirtualService
+metadata: {name: app}
+spec:
+  hosts: [app]
+  http:
+  - {match: [{headers: {x-preview: {exact: invented-damson}}}], directResponse: {status: 503}}
+  - {match: [{headers: {x-preview: {exact: invented-medlar}}}], route: [{destination: {host: app}}]}
+  - route: [{destination: {host: app}}]
+YAML
+cat >clients.yaml <<'YAML'
+version: 3
+until: 5s
+nodes:
+- {name: users, role: service.client, config: {servers: web, rate: 20, mix: [{path: /, headers: "x-preview: invented-damson"}]}}
+- {name: web, role: service, config: {steps: [{do: call, to: app}]}}
+- {name: app, role: service}
+YAML
+status 1 "$NETSPLIT" run clients.yaml --mesh denied.yaml --require healthy
+status 0 "$NETSPLIT" link clients.yaml --mesh denied.yaml
+unpack_links
+lacks invented-medlar "the link with own clients"
+
+# Stand-ins of two imports cannot be compared, and the answer says so.
+sed -n '/^apiVersion: networking/,$p' unmarked_route.yaml | sed 's/name: web/name: second/; s/hosts: .*/hosts: [second]/' >second.yaml
+"$NETSPLIT" run unmarked_route.yaml second.yaml --until 1s >out 2>&1
+says out 'compare x-preview with exact values'
+
 printf 'version: 3\nuntil: 2s\nnodes: [{name: api, role: service}]\n' >plain.yaml
 status 0 "$NETSPLIT" link plain.yaml --rules unmarked_rules.yaml
 says err 'can read your alert rules, with the strings of their queries and the values of their labels'

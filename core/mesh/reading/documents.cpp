@@ -133,7 +133,7 @@ bool is_service_or_namespace(const Document& document) {
 }
 
 std::vector<Document> load_documents(std::span<const std::string> files, const ReadOptions& options,
-                                     std::vector<Remark>& refusals) {
+                                     std::vector<Remark>& refusals, StandIns& stand_ins) {
   std::vector<Document> documents;
   std::map<std::tuple<Kind, bool, std::string, std::string, std::string>, std::size_t> places;
   for (std::size_t file = 0; file < files.size(); ++file) {
@@ -154,7 +154,7 @@ std::vector<Document> load_documents(std::span<const std::string> files, const R
       documents[place->second] = std::move(document);
     }
   }
-  if (options.has_stand_ins) put_stand_ins(documents);
+  if (options.has_stand_ins) put_stand_ins(documents, stand_ins);
   remove_secrets(documents, options.keeps_secrets);
   return documents;
 }
@@ -192,10 +192,15 @@ Marks marks_in(std::string_view file) {
 }
 
 std::variant<std::vector<Datum>, ReadError> documents_to_keep(std::span<const std::string> files) {
+  StandIns stand_ins;
+  return documents_to_keep(files, stand_ins);
+}
+
+std::variant<std::vector<Datum>, ReadError> documents_to_keep(std::span<const std::string> files, StandIns& stand_ins) {
   if (const auto mesh = Mesh::read(files); std::holds_alternative<ReadError>(mesh)) return std::get<ReadError>(mesh);
   std::vector<Remark> refusals;
   std::vector<Datum> kept;
-  for (Document& document : load_documents(files, {.has_stand_ins = true}, refusals)) {
+  for (Document& document : load_documents(files, {.has_stand_ins = true}, refusals, stand_ins)) {
     if (document.kind == Kind::manifest && !is_service_or_namespace(document)) continue;
     remove_redirect_targets(document.yaml);
     kept.push_back(std::move(document.yaml));

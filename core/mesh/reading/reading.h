@@ -6,6 +6,7 @@
 #include "core/k8s/workloads.h"
 #include "core/mesh/mesh.h"
 #include "core/mesh/objects.h"
+#include "core/mesh/reading/stand_ins.h"
 
 // The steps of Mesh::read. Each fills a part of Objects.
 namespace netsplit::mesh {
@@ -23,7 +24,7 @@ ReadError error_of(const Remark& refusal);
 /// The objects of the files that matter to a mesh, in the order of the files, and each name once. Mesh objects have been checked,
 /// and have lost the values that decide nothing.
 std::vector<Document> load_documents(std::span<const std::string> files, const ReadOptions& options,
-                                     std::vector<Remark>& refusals);
+                                     std::vector<Remark>& refusals, StandIns& stand_ins);
 /// Removes from mesh objects, Namespaces and Services what may be a secret or decides nothing.
 void remove_secrets(std::vector<Document>& documents, bool keeps_secrets);
 /// No client in a run follows a redirect, so a scenario does without its host and path.

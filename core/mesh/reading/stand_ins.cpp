@@ -1,13 +1,10 @@
 #include "core/mesh/reading/stand_ins.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <map>
 #include <set>
 
 #include "core/base/ascii.h"
-#include "core/base/label.h"
 #include "core/mesh/reading/reading.h"
 #include "core/mesh/routing/matching.h"
 
@@ -15,7 +12,16 @@ namespace netsplit::mesh {
 namespace {
 
 constexpr std::string_view kStandInPrefix = "stand-in-";
-constexpr std::size_t kStandInDigits = 5;
+
+/// Whether the text has the value, and not only as part of a longer word.
+bool has_whole_value(std::string_view text, std::string_view value) {
+  const auto is_boundary = [&](std::size_t at) {
+    return at >= text.size() || std::string_view(" \t\r\n\"'=&:,{}[]").find(text[at]) != text.npos;
+  };
+  for (std::size_t at = text.find(value); at != text.npos; at = text.find(value, at + 1))
+    if ((at == 0 || is_boundary(at - 1)) && is_boundary(at + value.size())) return true;
+  return false;
+}
 
 /// The values that rules compare with one header or parameter.
 struct Comparisons {
@@ -55,20 +61,33 @@ struct Comparisons {
       add(TextMatch::Form::exact, &value);
   }
 
-  void replace() const {
-    std::map<std::string, std::set<std::string>> by_stand_in;
-    for (const Datum* value : exact) by_stand_in[stand_in_for(value->text)].insert(value->text);
+  /// Stand-ins are numbered for each name by their first appearance, around those of an earlier import.
+  void replace(const std::string& name, StandIns& stand_ins) const {
+    std::set<std::string> earlier;
+    for (const Datum* value : exact)
+      if (is_stand_in(value->text)) earlier.insert(value->text);
+    std::map<std::string, std::string> numbered;
+    std::size_t number = 0;
     for (Datum* value : exact) {
-      const std::string stand_in = stand_in_for(value->text);
+      if (!is_private(*value, stand_ins)) continue;
+      std::string& stand_in = numbered[value->text];
+      while (stand_in.empty() || earlier.contains(stand_in))
+        stand_in = std::string(kStandInPrefix) + std::to_string(++number);
       const auto tells_apart = [&](const TextMatch& pattern) {
         return pattern.test(value->text) != pattern.test(stand_in);
       };
-      const bool says_nothing =
-          value->text.empty() || is_one_of(lower_case(value->text), "true false yes no on off 0 1 http https");
-      if (!says_nothing && !is_stand_in(value->text) && value->text != kNotKept && !looks_secret(*value) &&
-          by_stand_in[stand_in].size() == 1 && std::none_of(patterns.begin(), patterns.end(), tells_apart))
-        value->text = stand_in;
+      if (std::any_of(patterns.begin(), patterns.end(), tells_apart)) continue;
+      if (!earlier.empty()) stand_ins.uncompared.insert(name);
+      stand_ins.given[{name, value->text}] = stand_in;
+      value->text = stand_in;
     }
+  }
+
+  static bool is_private(const Datum& value, const StandIns& stand_ins) {
+    const bool says_nothing =
+        value.text.empty() || is_one_of(lower_case(value.text), "true false yes no on off 0 1 http https");
+    return !says_nothing && !is_stand_in(value.text) && value.text != kNotKept && !looks_secret(value) &&
+           !has_whole_value(stand_ins.public_text, value.text);
   }
 };
 
@@ -91,50 +110,37 @@ void collect_comparisons(Datum& value, bool in_match, std::map<std::string, Comp
   }
 }
 
-bool has_scalar(const Datum& value, const std::string& text) {
-  return value.text == text ||
-         std::any_of(value.items.begin(), value.items.end(), [&](const Datum& item) { return has_scalar(item, text); });
-}
-
 }  // namespace
 
-std::string stand_in_for(std::string_view value) {
-  // The last bytes hardly reach the high bits of FNV, so it is applied twice.
-  const std::string digits = fmt::format("{:016x}", fnv1a(fmt::format("{:016x}", fnv1a(value))));
-  return std::string(kStandInPrefix) + digits.substr(0, kStandInDigits);
-}
-
 bool is_stand_in(std::string_view text) {
-  return text.size() == kStandInPrefix.size() + kStandInDigits && text.starts_with(kStandInPrefix);
+  return text.size() > kStandInPrefix.size() && text.starts_with(kStandInPrefix) &&
+         text.find_first_not_of("0123456789", kStandInPrefix.size()) == text.npos;
 }
 
 bool mentions_stand_in(std::string_view text) { return text.find(kStandInPrefix) != text.npos; }
 
-bool stands_in(std::string_view a, std::string_view b) {
-  if (is_stand_in(a) == is_stand_in(b)) return false;
-  return is_stand_in(a) ? a == stand_in_for(b) : b == stand_in_for(a);
-}
-
-void put_stand_ins(std::vector<Document>& documents) {
+void put_stand_ins(std::vector<Document>& documents, StandIns& stand_ins) {
   std::map<std::string, Comparisons> all;
   for (Document& document : documents)
     if (document.kind != Kind::manifest) collect_comparisons(document.yaml, false, all);
   for (const auto& [name, comparisons] : all) {
     const bool addresses = name.starts_with(':') || is_one_of(name, "host x-http-method-override");
     const bool is_credential = name.starts_with('@') || (name != "cookie" && is_secret_name(name));
-    if (comparisons.decides && !addresses && !is_credential) comparisons.replace();
+    if (comparisons.decides && !addresses && !is_credential) comparisons.replace(name, stand_ins);
   }
 }
 
-void put_stand_ins(HttpRequest& request, const Datum& objects) {
-  const auto shown = [&](const std::string& value) {
-    return has_scalar(objects, stand_in_for(value)) ? stand_in_for(value) : value;
+void put_stand_ins(HttpRequest& request, const StandIns& stand_ins) {
+  const auto shown = [&](std::string_view name, const std::string& value) {
+    const auto found = stand_ins.given.find({lower_case(name), value});
+    return found == stand_ins.given.end() ? value : found->second;
   };
-  for (auto& header : request.headers) header.second = shown(header.second);
+  for (auto& [name, value] : request.headers) value = shown(name, value);
   std::string& path = request.path;
-  for (std::size_t at = path.find('=', path.find('?')); at != path.npos; at = path.find('=', path.find('&', at))) {
-    const std::string value = path.substr(at + 1, path.find('&', at) - at - 1);
-    path.replace(at + 1, value.size(), shown(value));
+  for (std::size_t at = path.find('?'); at != path.npos; at = path.find('&', at + 1)) {
+    const std::string pair = path.substr(at + 1, path.find('&', at + 1) - at - 1);
+    if (const std::size_t equals = pair.find('='); equals != pair.npos)
+      path.replace(at + 2 + equals, pair.size() - equals - 1, shown(pair.substr(0, equals), pair.substr(equals + 1)));
   }
 }
 

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "core/base/ascii.h"
-#include "core/mesh/reading/stand_ins.h"
 
 namespace netsplit::mesh {
 namespace {
@@ -46,7 +45,7 @@ Truth TextMatch::test(std::string_view text) const {
   const std::size_t size = value.size();
   switch (form) {
     case Form::any: return Truth::yes;
-    case Form::exact: return truth(equals(text) || stands_in(text, value));
+    case Form::exact: return truth(equals(text));
     case Form::prefix: return truth(equals(text.substr(0, size)));
     case Form::suffix: return truth(text.size() >= size && equals(text.substr(text.size() - size)));
     case Form::segments: return truth(equals(text.substr(0, size)) && (text.size() == size || text[size] == '/'));

@@ -12,6 +12,7 @@
 #include "core/mesh/checks/analysis_rules.h"
 #include "core/mesh/objects.h"
 #include "core/mesh/reading/documents.h"
+#include "core/mesh/reading/stand_ins.h"
 #include "core/mesh/routing/rerouted.h"
 #include "core/protocols/service_mesh/control_plane.h"
 #include "core/protocols/service_mesh/http.h"
@@ -41,6 +42,10 @@ constexpr AssumptionKind kMeshAssumptions[] = {
      [](std::string_view v) { return check_choice(v, kProxiedWorkloads); }},
     {"gateway-exists", "The Gateway {} is not in the files. It is taken to admit its routes.", nullptr,
      ReportLevel::warning},
+    {"values-differ",
+     "Rules that were imported apart compare {} with exact values, which are taken to differ. If they share one, put "
+     "those rules into one file.",
+     nullptr, ReportLevel::warning},
     {"test-requests",
      "No manifest says who calls whom. From {} s on, clients send {} of test request, for the rules and the Services, "
      "as callers that the policies allow. They wait 10 s for an answer."},
@@ -243,6 +248,15 @@ void store_caveats(const mesh::Mesh& of_files, Imported& into) {
   }
 }
 
+/// Adds the headers and paths that the user's own nodes and script have, and the control plane's further files.
+void collect_own_values(const Datum& value, bool is_wanted, std::string& text) {
+  if (is_one_of(value.key, "manifests mesh") || is_added(value)) return;
+  const std::string_view option = std::string_view(value.key).substr(value.key.rfind('/') + 1);
+  is_wanted = is_wanted || is_one_of(option, "header headers path files");
+  if (is_wanted) (text += value.text) += '\n';
+  for (const Datum& item : value.items) collect_own_values(item, is_wanted, text);
+}
+
 std::optional<ImportError> add_mesh_files(std::span<const UserFile> files, Imported& into) try {
   const auto has_object = [](const UserFile& file) { return file.text.find("kind") != std::string::npos; };
   if (std::none_of(files.begin(), files.end(), has_object))
@@ -259,7 +273,12 @@ std::optional<ImportError> add_mesh_files(std::span<const UserFile> files, Impor
   options.has_stand_ins = true;  // Test requests and caveats go into the scenario, too.
   const auto read = mesh::Mesh::read_with(texts, options);
   if (const auto* bad = std::get_if<mesh::ReadError>(&read)) return as_error(*bad);
-  auto kept = mesh::documents_to_keep(texts);
+  mesh::StandIns stand_ins;
+  // Test requests are made from the mesh that was just read, in which all values have stand-ins.
+  if (product || has_own_clients(into.scenario))
+    for (const char* part : {"nodes", "faults"}) collect_own_values(into.scenario[part], false, stand_ins.public_text);
+  auto kept = mesh::documents_to_keep(texts, stand_ins);
+  for (const std::string& name : stand_ins.uncompared) into.assume("values-differ", {name}, name);
   if (const auto* bad = std::get_if<mesh::ReadError>(&kept)) return as_error(*bad);
   auto& documents = std::get<std::vector<Datum>>(kept);
   if (product) {

@@ -1,7 +1,6 @@
 #include "core/mesh/reading/documents.h"
 
 #include "core/mesh/objects.h"
-#include "core/mesh/reading/stand_ins.h"
 #include "core/mesh/test_traffic.h"
 #include "tests/mesh/samples.h"
 
@@ -122,7 +121,8 @@ TEST_CASE("What is kept has no secrets, and has the same caveats", "[mesh]") {
       "{apiVersion: v1, kind: ConfigMap, metadata: {name: istio}, data: {mesh: 'trustDomain: hunter2'}}";
   const std::string json = kept(text);
   CHECK_FALSE(has(json, "hunter2"));
-  CHECK((has(json, stand_in_for("gold")) && has(json, stand_in_for("silver")) && !has(json, "Deployment")));
+  CHECK((has(json, "stand-in-1") && has(json, "stand-in-2") && !has(json, "gold") && !has(json, "silver") &&
+         !has(json, "Deployment")));
   const Mesh mesh = read(text);
   CHECK(mesh.caveats().size() == 9);
   CHECK(read(json).caveats() == mesh.caveats());

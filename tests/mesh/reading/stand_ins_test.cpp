@@ -33,22 +33,25 @@ TEST_CASE("Exact values of headers, cookies and queries have stand-ins", "[mesh]
   for (const std::string& text : texts) {
     INFO(text);
     CHECK_FALSE(has(kept(text), "quince"));
-    CHECK(has(kept(text), stand_in_for("quince")));
+    CHECK(has(kept(text), "stand-in-1"));
     CHECK(kept(kept(text)) == kept(text));
   }
 }
 
 TEST_CASE("A rule with a stand-in matches the same requests", "[mesh]") {
-  const std::string json = kept(
-      app("cart") + rule_for("cart", "match: [{headers: {x-plan: {exact: quince}}, queryParams: {q: {exact: sloe}}}]"));
-  HttpRequest request{.path = "/?a=b&q=sloe", .headers = {{"x-plan", "quince"}}};
-  CHECK(has_route(json, request));
-  CHECK_FALSE(has_route(json, {.path = "/?q=sloe", .headers = {{"x-plan", "quincf"}}}));
-  CHECK_FALSE(has_route(json, {.path = "/?q=sloe", .headers = {{"x-plan", stand_in_for("sloe")}}}));
-  put_stand_ins(request, Datum::list({stand_in_for("quince"), stand_in_for("sloe")}));
-  CHECK(request ==
-        HttpRequest{.path = "/?a=b&q=" + stand_in_for("sloe"), .headers = {{"x-plan", stand_in_for("quince")}}});
-  CHECK(has_route(json, request));
+  const std::string text =
+      app("cart") + rule_for("cart", "match: [{headers: {x-plan: {exact: quince}}, queryParams: {q: {exact: sloe}}}]");
+  StandIns stand_ins;
+  documents_to_keep({&text, 1}, stand_ins);
+  const auto with_stand_ins = [&](HttpRequest request) {
+    put_stand_ins(request, stand_ins);
+    return request;
+  };
+  const HttpRequest request = with_stand_ins({.path = "/?a=sloe&b&q=sloe", .headers = {{"x-plan", "quince"}}});
+  CHECK(request == HttpRequest{.path = "/?a=sloe&b&q=stand-in-1", .headers = {{"x-plan", "stand-in-1"}}});
+  CHECK(has_route(kept(text), request));
+  CHECK_FALSE(has_route(kept(text), with_stand_ins({.path = "/?q=sloe", .headers = {{"x-plan", "quincf"}}})));
+  CHECK_FALSE(has_route(kept(text), with_stand_ins({.path = "/?q=sloe", .headers = {{"x-plan", "sloe"}}})));
 }
 
 TEST_CASE("A value stays if a pattern would tell it from its stand-in, and a credential leaves no trace", "[mesh]") {
@@ -59,11 +62,14 @@ TEST_CASE("A value stays if a pattern would tell it from its stand-in, and a cre
            istio("AuthorizationPolicy", "a", "rules: [{when: [{key: 'request.headers[x-plan]', values: ['beta*']}]}]"));
   CHECK(has(json, "beta-1"));
   CHECK_FALSE(has(json, "quince"));
-  CHECK_FALSE((has(json, "sloe") || has(json, stand_in_for("sloe"))));
+  CHECK_FALSE((has(json, "sloe") || has(json, "stand-in-1")));
 }
 
-TEST_CASE("Stored scenarios rely on the stand-in of a value", "[mesh]") {
-  CHECK(stand_in_for("quince") == "stand-in-96dbb");
+TEST_CASE("A stand-in does not depend on its value", "[mesh]") {
+  const auto with_pin = [](const std::string& pin) {
+    return kept(rule_for("cart", "match: [{headers: {x-pin: {exact: '" + pin + "'}}}]"));
+  };
+  CHECK(with_pin("4711") == with_pin("0815"));
 }
 
 }  // namespace netsplit::mesh::stand_ins_test
