@@ -42,6 +42,15 @@ applies manifest $'quo"te\tand\\é.yaml' mixed
 applies manifest app.yaml unended
 applies settings producer.properties notepad
 
+# A block scalar at the end of a file keeps its value when lines are added behind it.
+for ending in '|\n            serve' '>+\n            serve' '|+\n            serve\n\n'; do
+  { sed -n '/^apiVersion: v1$/,$p' manifest; echo ---; sed '/readinessProbe/,$d; s/replicas: 1/replicas: 3/' manifest
+    printf '        args:\n        - %b' "$ending"; } >block.yaml
+  status 1 drill block.yaml --fix drill.diff
+  status 0 patch -p1 --fuzz=0 -i drill.diff
+  sed -n '/serve$/,$p' block.yaml | grep -q preStop || fail "no patch behind $ending: $(cat drill.diff)"
+done
+
 # A scenario in YAML is patched in place, and a comparison is not written out.
 cat >shop.yaml <<'END'
 version: 2

@@ -42,6 +42,13 @@ TEST_CASE("a YAML edit works in list entries, flow style, JSON and files with CR
   CHECK(edited("a:\r\n  b: 1\r\n", "/a/c", "2") == "a:\r\n  c: 2\r\n  b: 1\r\n");
 }
 
+TEST_CASE("a YAML edit behind a block scalar keeps its value") {
+  CHECK(edited("a: |\n  x", "/b/c", "1") == "a: |-\n  x\nb:\n  c: 1");
+  CHECK(edited("a: &n >2+ # note\n  x", "/b/c", "1") == "a: &n >2- # note\n  x\nb:\n  c: 1");
+  CHECK(edited("a: |+\n  x\n\n", "/b/c", "1") == "a: |+\n  x\n\nb:\n  c: 1\n");
+  CHECK(edited("b: 1\na: |\n  x", "/b", "2") == "b: 2\na: |\n  x");
+}
+
 TEST_CASE("a YAML edit is refused where it would lose a comment") {
   CHECK(edited("a:\n  # keep me\n  b: 1\n", "/a", "[1]") == "refused");
   CHECK(edited("a: [", "/a", "1") == "refused");

@@ -137,6 +137,20 @@ void forget_nulls(Datum& value) {
   for (Datum& item : value.items) forget_nulls(item);
 }
 
+/// A block scalar that ends the text without a line break would gain one from any line that is added. This gives it the indicator
+/// `-`, which keeps its value. Nothing if the text ends otherwise.
+std::optional<std::string> with_last_scalar_stripped(std::string_view text, const Layout& root) {
+  const Layout* last = &root;
+  while (!last->members.empty()) last = &last->members.back();
+  const std::size_t header = text.find_first_of("|>", last->value);
+  if (text.ends_with('\n') || header >= end_of_line(text, last->value)) return std::nullopt;
+  std::string stripped(text);
+  const std::size_t indicator = text.find_first_not_of("123456789", header + 1);
+  if (indicator == text.npos || text[indicator] == '-') return std::nullopt;
+  stripped.replace(indicator, text[indicator] == '+' ? 1 : 0, "-");
+  return only_document(stripped) == only_document(text) ? std::optional(std::move(stripped)) : std::nullopt;
+}
+
 std::string patched_yaml(std::string_view text, const Patch& patch) {
   std::optional<Datum> content = only_document(text);
   if (!content || !content->is_map()) refuse("", "found a text that is not one JSON or YAML document with fields");
@@ -150,9 +164,11 @@ std::string patched_yaml(std::string_view text, const Patch& patch) {
   forget_nulls(wanted);
   if (only_document(patched) == wanted) return patched;
   patched = patcher.unshared();
-  if (only_document(patched) != wanted)
+  if (only_document(patched) == wanted) return patched;
+  const std::optional<std::string> stripped = with_last_scalar_stripped(text, yaml_layout(text));
+  if (!stripped)
     refuse(patch.front().place, "found a value that cannot be changed without changing others; change it by hand");
-  return patched;
+  return patched_yaml(*stripped, patch);
 }
 
 }  // namespace

@@ -76,8 +76,17 @@ class YamlLayoutReader {
     if (layout.is_map || event_.type == YAML_SEQUENCE_START_EVENT) return read_members(layout);
     if (layout.value == layout.end)
       layout.value = layout.end = layout.mark;
+    else if (keeps_empty_lines() && text_[layout.end - 1] == '\n')
+      layout.end -= text_[layout.end - 2] == '\r' ? 2 : 1;
     else  // A block scalar takes the line breaks behind it along.
       layout.end = text_.find_last_not_of(" \t\r\n", layout.end - 1) + 1;
+  }
+
+  /// After `|+`, the empty lines at the end of a block scalar belong to its value.
+  bool keeps_empty_lines() const {
+    return event_.type == YAML_SCALAR_EVENT &&
+           std::string_view(reinterpret_cast<const char*>(event_.data.scalar.value), event_.data.scalar.length)
+               .ends_with("\n\n");
   }
 
   void read_members(Layout& layout) {
