@@ -14,6 +14,12 @@ says out "Likely fix: Add an inbound rule to DataGroup that allows tcp 5432 from
 status 0 "$NETSPLIT" aws reach --from-group AppGroup PublicA Database --port 5432 --from "$shop"
 status 0 "$NETSPLIT" aws reach app web --protocol icmp --from "$samples"
 
+# Descriptions that were filtered further may lack the rule that decides.
+status 0 "$NETSPLIT" aws reach app internet --port 443 --from "$samples/peered.json"
+says out "filtered at most by VPC"
+status 3 "$NETSPLIT" aws reach app internet --port 443 --from "$samples/peered.json" --assume whole-descriptions=no
+says out "whole-descriptions"
+
 # What works only sometimes, and what is not known, is no yes and no no.
 status 3 "$NETSPLIT" aws reach App Database --port 5432 --from "$shop" --parameter FirstReplyPort=32768
 says out "only for source ports 32768-65535"

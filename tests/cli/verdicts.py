@@ -78,6 +78,34 @@ class Retries(unittest.TestCase):
             with self.subTest(new):
                 self.assertAlmostEqual(self.failed_share(*front, new), 0.1, delta=0.03)
 
+    def test_a_similar_step_with_another_target_changes_nothing(self):
+        front = (users("servers: lb, rate: 50, attempts: 5"), node("lb", "load_balancer", "backends: [old, new]"),
+                 service("old", self.WRITE), service("audit", "{time: 1ms}"))
+        for chance in (0.1, 0.5):
+            audit = f"{{do: call, to: audit, chance: {chance}}}"
+            for steps in (f"{audit}, {self.WRITE}", f"{self.WRITE}, {audit}"):
+                with self.subTest(steps):
+                    self.assertAlmostEqual(self.failed_share(*front, service("new", steps)), 0.1, delta=0.03)
+
+    def test_two_steps_with_a_chance_are_drawn_apart(self):
+        front = (users("servers: app, rate: 50, attempts: 4"), service("relay", "{do: call, to: store, timeout: 50ms}"))
+        for second in (self.WRITE, self.WRITE.replace("store", "relay")):
+            self.assertAlmostEqual(self.failed_share(*front, service("app", f"{self.WRITE}, {second}")), 0.19, delta=0.04)
+
+    def test_a_reader_of_a_cdn_repeats_the_same_request(self):
+        readers = node("readers", "cdn.reader", "servers: app1..app3, rate: 50, attempts: 4, backoff: 10ms")
+        self.assertAlmostEqual(self.failed_share(readers, service("app1..app3", self.WRITE)), 0.1, delta=0.03)
+
+    def test_a_record_that_is_tried_again_takes_the_same_steps(self):
+        consumer = (f"group.id: g, auto.offset.reset: earliest, processing: 1ms, steps: [{self.WRITE}], "
+                    "on_failure: skip, attempts: 4, backoff: 1ms")
+        text = scenario([node("k1", "kafka.controller"),
+                         node("b1", "kafka.broker", "topics: [{name: orders}], offsets.topic.replication.factor: 1"),
+                         node("web", "kafka.producer", "rate: 200, records: 1000"), service("store", "{time: 1ms}"),
+                         node("billing", "kafka.consumer", consumer)], ["{at: 0s, do: kill, node: store}"], until="30s")
+        nodes = json.dumps(report(text)["nodes"])
+        self.assertAlmostEqual(int(re.search(r'"skipped": (\d+)', nodes)[1]), 100, delta=30)
+
     def test_a_message_that_is_delivered_again_takes_the_same_steps(self):
         text = scenario([node("orders", "queue.producer", "loop: closed, pause: 1ms, messages: 1000"),
                          node("queue", "queue.broker", "visibility: 1s, max_receives: 4"), service("store", "{time: 1ms}"),
@@ -177,6 +205,18 @@ class MissedFaults(unittest.TestCase):
     def test_many_are_counted(self):
         run = report(self.script("at: 1s, every: 1ms, times: 10, do: heal"))
         self.assertEqual(run["missed_faults"][3:], ["7 more did nothing."])
+
+
+class FaultsOfNoLength(unittest.TestCase):
+    def test_each_ends_at_once(self):
+        nodes = [users("servers: api, rate: 20"), service("api", "{time: 10ms}")]
+        for fault in ("crash, node: api", "kill, node: api", "pause, node: api", "cut, from: api", "slow, node: api, factor: 500",
+                      "degrade, from: api, loss: 1", "set, node: api, config: {steps/0/errors: 1}"):
+            with self.subTest(fault):
+                run = report(scenario(nodes, [f"{{at: 2s, do: {fault}, for: 0s}}"]))
+                self.assertEqual(run["health"]["status"], "healthy")
+                self.assertNotIn("missed_faults", run)
+                self.assertNotEqual(report(scenario(nodes, [f"{{at: 2s, do: {fault}}}"]))["health"]["status"], "healthy")
 
 
 class Objectives(unittest.TestCase):
@@ -289,6 +329,26 @@ class SlowFromTheStart(unittest.TestCase):
         }.items():
             with self.subTest(fault):
                 self.assertEqual(report(scenario(nodes, [f"{{at: 0s, do: {fault}}}"]))["health"]["status"], "degraded")
+
+    def test_a_slowed_provider_beside_a_sound_one_is_an_alarm(self):
+        providers = (node("llm", "third_party.api", "latency: 20ms"), node("mail", "third_party.api", "latency: 80ms"))
+        for steps in ("{do: call, to: llm, timeout: 15s}, {do: call, to: mail}", "{do: call, to: [llm, mail], timeout: 15s}",
+                      "{do: call, to: llm, timeout: 15s, chance: 0.15}, {do: call, to: mail}"):
+            nodes = [users("servers: api, rate: 10, timeout: 20s"), service("api", steps, "concurrency: 100"), *providers]
+            with self.subTest(steps):
+                self.assertEqual(report(scenario(nodes))["health"]["status"], "healthy")
+                slowed = scenario(nodes, ["{at: 0s, do: slow, node: llm, factor: 150}"])
+                self.assertEqual(report(slowed)["health"]["status"], "degraded")
+
+    def test_a_rare_route_whose_provider_is_slow_by_design_is_no_alarm(self):
+        routes = "routes: [{path: /a, steps: [{time: 1ms}]}, {path: /report, steps: [{do: call, to: llm, timeout: 50s}]}]"
+        for role, weight, rate in (("third_party.api", 9, 10), ("third_party.api", 40, 50), ("object_store", 19, 20)):
+            nodes = [users(f"servers: api, rate: {rate}, timeout: 50s, mix: [{{path: /a, weight: {weight}}}, {{path: /report}}]"),
+                     node("api", "service", "concurrency: 1000, " + routes), node("llm", role, "latency: 6s")]
+            with self.subTest(role=role, weight=weight):
+                self.assertEqual(report(scenario(nodes, until="60s"))["health"]["status"], "healthy")
+                slowed = scenario(nodes, ["{at: 0s, do: slow, node: llm, factor: 4}"], until="60s")
+                self.assertEqual(report(slowed)["health"]["status"], "degraded")
 
     def test_a_fault_that_adds_little_is_not_blamed_for_a_slow_provider(self):
         both = service("api", "{do: write, to: db}, {do: call, to: llm, timeout: 15s}", "concurrency: 100")
