@@ -43,12 +43,17 @@ applies manifest app.yaml unended
 applies settings producer.properties notepad
 
 # A block scalar at the end of a file keeps its value when lines are added behind it.
-for ending in '|\n            serve' '>+\n            serve' '|+\n            serve\n\n'; do
-  { sed -n '/^apiVersion: v1$/,$p' manifest; echo ---; sed '/readinessProbe/,$d; s/replicas: 1/replicas: 3/' manifest
-    printf '        args:\n        - %b' "$ending"; } >block.yaml
+ends_in() {
+  sed -n '/^apiVersion: v1$/,/^---/p' manifest
+  sed '/^---/,$d; /topologySpread/,/^          matchLabels/d' manifest
+  printf '        env:\n        - name: MOTD\n          value: %b' "$1"
+}
+for ending in '|\n            hello' '>+\n            hello' '|+\n            hello\n\n'; do
+  ends_in "$ending" >block.yaml
   status 1 drill block.yaml --fix drill.diff
   status 0 patch -p1 --fuzz=0 -i drill.diff
-  sed -n '/serve$/,$p' block.yaml | grep -q preStop || fail "no patch behind $ending: $(cat drill.diff)"
+  sed -n '/hello$/,$p' block.yaml | grep -q topologySpread || fail "no patch behind $ending: $(cat drill.diff)"
+  [[ $ending = *'\n' ]] || grep -q 'value: [|>]-$' block.yaml || fail "$ending has gained a line break"
 done
 
 # A scenario in YAML is patched in place, and a comparison is not written out.

@@ -72,7 +72,7 @@ says out 'spec.http[0]'
 
 # A link is the same whatever the value, so it cannot be guessed from it.
 mkdir other
-sed s/invented-bullace-31/4711/ unmarked_route.yaml >other/unmarked_route.yaml
+sed 's/invented-bullace-31/"4711"/' unmarked_route.yaml >other/unmarked_route.yaml
 [ "$(cd other && "$NETSPLIT" link unmarked_route.yaml 2>/dev/null)" = "$link" ] || fail "the link depends on the value"
 
 # The user's own clients still meet the rule.
@@ -102,7 +102,7 @@ lacks invented-medlar "the link with own clients"
 
 # Stand-ins of two imports cannot be compared, and the answer says so.
 sed -n '/^apiVersion: networking/,$p' unmarked_route.yaml | sed 's/name: web/name: second/; s/hosts: .*/hosts: [second]/' >second.yaml
-"$NETSPLIT" run unmarked_route.yaml second.yaml --until 1s >out 2>&1
+"$NETSPLIT" run unmarked_route.yaml --mesh second.yaml --until 1s >out 2>&1
 says out 'compare x-preview with exact values'
 
 printf 'version: 3\nuntil: 2s\nnodes: [{name: api, role: service}]\n' >plain.yaml

@@ -102,7 +102,7 @@ class Retries(unittest.TestCase):
         text = scenario([node("k1", "kafka.controller"),
                          node("b1", "kafka.broker", "topics: [{name: orders}], offsets.topic.replication.factor: 1"),
                          node("web", "kafka.producer", "rate: 200, records: 1000"), service("store", "{time: 1ms}"),
-                         node("billing", "kafka.consumer", consumer)], ["{at: 0s, do: kill, node: store}"], until="30s")
+                         node("billing", "kafka.consumer", consumer)], ["{at: 0s, do: kill, node: store}"], until="120s")
         nodes = json.dumps(report(text)["nodes"])
         self.assertAlmostEqual(int(re.search(r'"skipped": (\d+)', nodes)[1]), 100, delta=30)
 

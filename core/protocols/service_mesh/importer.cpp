@@ -43,8 +43,9 @@ constexpr AssumptionKind kMeshAssumptions[] = {
     {"gateway-exists", "The Gateway {} is not in the files. It is taken to admit its routes.", nullptr,
      ReportLevel::warning},
     {"values-differ",
-     "Rules that were imported apart compare {} with exact values, which are taken to differ. If they share one, put "
-     "those rules into one file.",
+     "Rules that were imported apart compare {} with exact values, which are taken to differ. If they share one, "
+     "import "
+     "those rules together.",
      nullptr, ReportLevel::warning},
     {"test-requests",
      "No manifest says who calls whom. From {} s on, clients send {} of test request, for the rules and the Services, "

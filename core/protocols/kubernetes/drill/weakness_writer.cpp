@@ -7,6 +7,7 @@
 #include "core/protocols/kubernetes/remedies/safety.h"
 #include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/parts/advice/rule.h"
+#include "core/text/document.h"
 #include "core/text/words.h"
 
 namespace netsplit::kubernetes::drills {
@@ -120,8 +121,13 @@ void WeaknessWriter::fix(std::string_view id) {
 
 void WeaknessWriter::add_document(std::string_view yaml) {
   if (!source_ || is_in_list_ || trimmed(source_->text).starts_with('{')) return;
-  LineEdit edit{source_->first_line + lines_of_file(source_->text).size(), 0, {"---"}};
+  const std::string& text = source_->text;
+  // A block scalar that ends the file without a line break would gain one from a document behind it.
+  const bool goes_before =
+      !text.ends_with('\n') && Document::lenient_yaml(text).values != Document::lenient_yaml(text + '\n').values;
+  LineEdit edit{source_->first_line + (goes_before ? 0 : lines_of_file(text).size()), 0, {"---"}};
   for (const std::string_view line : lines_of_file(yaml)) edit.lines.emplace_back(line);
+  if (goes_before && !text.starts_with("---")) edit.lines.emplace_back("---");
   last().edits.push_back({source_->file, std::move(edit)});
 }
 

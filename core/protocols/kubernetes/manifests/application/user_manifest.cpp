@@ -37,6 +37,8 @@ void narrow_to_item(const Datum& object, std::size_t index, UserManifest& found)
     found.prefix = fmt::format("/items/{}", index);
     return;
   }
+  // The last line break is part of a block scalar's value, so none may be made up.
+  if (!found.text.ends_with('\n') && first + lines_of_file(item).size() == lines.size()) item.pop_back();
   found.first_line += first;
   found.text = std::move(item);
 }
