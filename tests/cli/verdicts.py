@@ -78,14 +78,10 @@ class Retries(unittest.TestCase):
             with self.subTest(new):
                 self.assertAlmostEqual(self.failed_share(*front, new), 0.1, delta=0.03)
 
-    def test_a_similar_step_with_another_target_changes_nothing(self):
-        front = (users("servers: lb, rate: 50, attempts: 5"), node("lb", "load_balancer", "backends: [old, new]"),
-                 service("old", self.WRITE), service("audit", "{time: 1ms}"))
-        for chance in (0.1, 0.5):
-            audit = f"{{do: call, to: audit, chance: {chance}}}"
-            for steps in (f"{audit}, {self.WRITE}", f"{self.WRITE}, {audit}"):
-                with self.subTest(steps):
-                    self.assertAlmostEqual(self.failed_share(*front, service("new", steps)), 0.1, delta=0.03)
+    def test_backends_with_their_own_way_to_the_store_take_the_same_steps(self):
+        zones = [service(f"app{zone}", self.WRITE.replace("store", f"relay{zone}")) for zone in (1, 2)]
+        relays = service("relay1..relay2", "{do: call, to: store, timeout: 50ms}")
+        self.assertAlmostEqual(self.failed_share(users("servers: app1..app2, rate: 50, attempts: 5"), *zones, relays), 0.1, delta=0.03)
 
     def test_two_steps_with_a_chance_are_drawn_apart(self):
         front = (users("servers: app, rate: 50, attempts: 4"), service("relay", "{do: call, to: store, timeout: 50ms}"))

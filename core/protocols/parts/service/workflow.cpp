@@ -105,15 +105,10 @@ bool is_for_other_shard(const Step& step, std::uint32_t key) {
   return step.bound.shards > 1 && Rng{key}.next() % step.bound.shards != step.bound.shard;
 }
 
-/// Whom a step with a chance asks. Others have 0, since each zone or version may have servers of its own on the way to the same store.
-std::uint64_t target_of(const Step& step) {
-  if (step.chance == Ratio::one()) return 0;
-  return step.to.empty() ? fnv1a(step.balance.name) : 1 + index_of(*std::min_element(step.to.begin(), step.to.end()));
-}
-
+/// Not whom they call: each zone or version may have servers of its own for the same purpose.
 bool do_the_same(const Step& a, const Step& b) {
-  return a.action == b.action && a.optional == b.optional && a.path == b.path && a.key_prefix == b.key_prefix &&
-         target_of(a) == target_of(b);
+  return a.action == b.action && a.optional == b.optional && (a.chance == Ratio::one()) == (b.chance == Ratio::one()) &&
+         a.path == b.path && a.key_prefix == b.key_prefix;
 }
 
 /// "routes/0/", or empty for the steps outside routes.
@@ -136,7 +131,6 @@ std::uint64_t identity_of(const std::vector<Step>& steps, std::size_t number, st
                (step.chance == Ratio::one() ? 1U : 0U));
   identity.add(fnv1a(step.path));
   identity.add(fnv1a(step.key_prefix));
-  if (step.asks() && step.chance != Ratio::one()) identity.add(target_of(step));
   return identity.value();
 }
 
