@@ -28,7 +28,7 @@ LINK = 12.0
 def cost_of(source: Path) -> float:
     if source.suffix == ".c" or not source.is_file() or "generated" in source.parts:
         return C_FILE
-    if ROOT not in source.parents:  # Dear ImGui and ImPlot have few templates.
+    if ROOT not in source.parents:  # Dear ImGui has few templates.
         return CPP_FILE
     parts: list[str] = re.findall(r'(?m)^#include "(.*\.cpp)"', source.read_text(encoding="utf-8"))
     return CPP_FILE + CPP_BYTE * sum((ROOT / part).stat().st_size for part in parts or [str(source)])

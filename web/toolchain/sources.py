@@ -72,14 +72,6 @@ def unchanged(tree: Path) -> Path:
     return tree
 
 
-def implot_from_satdump(tree: Path) -> Path:
-    """Debian has ImPlot only as a part of SatDump."""
-    implot = tree / "src-core/imgui/implot"
-    for file in implot.glob("implot*"):
-        file.write_bytes(file.read_bytes().replace(b'"imgui/imgui', b'"imgui'))
-    return implot
-
-
 def re2_with_tables(tree: Path) -> Path:
     """Debian leaves out RE2's generated tables. RE2's own scripts make them from the package unicode-data."""
     folder = tree / "re2"
@@ -92,7 +84,7 @@ def re2_with_tables(tree: Path) -> Path:
 
 
 def origins(name: str, pin: Pin) -> Iterator[Origin]:
-    adapt = {"implot": implot_from_satdump, "re2": re2_with_tables}.get(name, unchanged)
+    adapt = re2_with_tables if name == "re2" else unchanged
     for mirror in debian_mirrors():
         yield Origin(mirror + pin["debian"]["address"], pin["debian"]["sha256"], download_with_apt, adapt)
     yield Origin(pin["upstream"]["address"], pin["upstream"]["sha256"], download_directly, unchanged)

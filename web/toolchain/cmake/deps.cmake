@@ -1,5 +1,5 @@
 # Dependencies as targets: dep_headers, dep_fmt, dep_zlib, dep_yaml, dep_re2, dep_math, dep_catch2, dep_imgui, dep_imgui_sdl2,
-# dep_implot, dep_quickjs, dep_md4c, dep_cli11, dep_allocator.
+# dep_quickjs, dep_md4c, dep_cli11, dep_allocator.
 # web/toolchain/sources.json pins their sources.
 
 set(NETSPLIT_SETUP "${PROJECT_SOURCE_DIR}/web/toolchain/setup.sh")
@@ -28,7 +28,7 @@ if(uses_mimalloc)
   list(APPEND needed mimalloc)
 endif()
 if(NETSPLIT_UI)
-  list(APPEND needed imgui implot md4c)
+  list(APPEND needed imgui md4c)
   if(EMSCRIPTEN)
     list(APPEND needed sdl2)
   endif()

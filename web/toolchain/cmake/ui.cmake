@@ -1,4 +1,4 @@
-# Dear ImGui, ImPlot, SDL2, the libraries of web/, and the programs around them: netsplit-desktop and the page.
+# Dear ImGui, SDL2, the libraries of web/, and the programs around them: netsplit-desktop and the page.
 
 add_library(dep_imgui STATIC "${imgui_dir}/imgui.cpp" "${imgui_dir}/imgui_draw.cpp" "${imgui_dir}/imgui_tables.cpp"
   "${imgui_dir}/imgui_widgets.cpp" "${imgui_dir}/imgui_demo.cpp" "${imgui_dir}/misc/cpp/imgui_stdlib.cpp")
@@ -6,13 +6,6 @@ target_include_directories(dep_imgui SYSTEM PUBLIC "${imgui_dir}" "${imgui_dir}/
 # Indices have 32 bits: the plots can need more than 65,536 vertices, and WebGL cannot add an offset to 16-bit indices.
 target_compile_definitions(dep_imgui PUBLIC IMGUI_DISABLE_DEMO_WINDOWS IMGUI_DISABLE_DEBUG_TOOLS IMGUI_USE_WCHAR32 ImDrawIdx=unsigned)
 target_compile_options(dep_imgui PRIVATE -w)
-
-add_library(dep_implot STATIC "${implot_dir}/implot.cpp" "${implot_dir}/implot_items.cpp")
-target_include_directories(dep_implot SYSTEM PUBLIC "${implot_dir}")
-target_link_libraries(dep_implot PUBLIC dep_imgui)
-# All our numbers are double; ten types take half a minute to compile.
-target_compile_definitions(dep_implot PRIVATE "IMPLOT_CUSTOM_NUMERIC_TYPES=(double)")
-target_compile_options(dep_implot PRIVATE -w)
 
 # The parser of CommonMark alone, without its HTML.
 add_library(dep_md4c STATIC "${md4c_dir}/src/md4c.c")
@@ -69,7 +62,7 @@ netsplit_embed_shaders(netsplit_shaders)
 netsplit_embed_fonts(netsplit_fonts)
 
 target_compile_options(dep_imgui PRIVATE ${NETSPLIT_OPTIONS_hot})
-foreach(target dep_imgui_backend dep_implot dep_md4c)
+foreach(target dep_imgui_backend dep_md4c)
   target_compile_options(${target} PRIVATE ${NETSPLIT_OPTIONS_cold})
 endforeach()
 # The background messages of all families, as one table.
@@ -101,7 +94,7 @@ netsplit_library(netsplit_stage SOURCES ${stage_sources} PRECOMPILE ${ui_headers
   USES netsplit_lesson netsplit_shaders netsplit_fonts dep_imgui dep_md4c dep_opengl)
 netsplit_library(netsplit_player SOURCES ${player_sources} PRECOMPILE ${ui_headers} OPTIONS ${ui_options} USES netsplit_stage)
 netsplit_library(netsplit_workbench SOURCES ${workbench_sources} PRECOMPILE ${ui_headers} OPTIONS ${ui_options}
-  USES netsplit_player netsplit_tools dep_implot)
+  USES netsplit_player netsplit_tools)
 
 if(EMSCRIPTEN)
   include(page)

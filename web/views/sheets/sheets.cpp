@@ -66,7 +66,7 @@ void draw_about(const PanelContext& context, bool& open) {
   ImGui::PopStyleVar();
   heading(context.ui, tr("Made with"));
   paragraph(context.ui, context.fonts().regular12, context.colours().muted,
-            tr("Dear ImGui, ImPlot, SDL, QuickJS, md4c, zlib, LibYAML, nlohmann/json, fmt and CodeMirror, the fonts "
+            tr("Dear ImGui, SDL, QuickJS, md4c, zlib, LibYAML, nlohmann/json, fmt and CodeMirror, the fonts "
                "Inter and JetBrains Mono, and icons by Lucide. Their licences come with the program."));
   end_sheet();
 }
