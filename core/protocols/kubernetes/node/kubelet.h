@@ -49,11 +49,6 @@ struct ContainerRun {
     listening,
     draining,
   };
-  struct CpuSample {
-    Time at{};
-    Duration used{};
-    bool operator==(const CpuSample&) const = default;
-  };
   Stage stage = Stage::idle;
   ContainerStatus status;
   std::int32_t image = -1;  ///< An index into the machine's images; -1 for the default image.
@@ -75,8 +70,6 @@ struct ContainerRun {
   Duration back_off{};  ///< The wait before the next restart.
   Duration pull_back_off{};
   Duration cpu{};  ///< CPU time of the earlier runs.
-  CpuSample older;
-  CpuSample newer;
   std::vector<Prober> probers;
 
   bool is_alive() const { return stage >= Stage::starting; }

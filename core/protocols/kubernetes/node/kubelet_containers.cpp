@@ -130,9 +130,7 @@ void WorkerNode::begin_process(PodWorker& w, std::size_t i, Outbox& out) {
        .ends = after(runs),
        .hangs = after(image.hangs_after),
        .back_off = c.back_off,
-       .cpu = c.cpu,
-       .older = {now},
-       .newer = {now}};
+       .cpu = c.cpu};
   if (w.alive++ == 0) ++running_pods_version;
   record(w.pod->key, false, "Created", "Created container: " + spec.name, out);
   record(w.pod->key, false, "Started", "Started container " + spec.name, out);

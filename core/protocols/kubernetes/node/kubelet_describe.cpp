@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <array>
 
-#include "core/protocols/kubernetes/node/kubelet_timers.h"
 #include "core/protocols/kubernetes/node/worker_node.h"
 
 namespace netsplit::kubernetes {
@@ -37,28 +36,6 @@ std::uint64_t pod_match_rank(const Object& pod, std::string_view asked) {
 }
 
 }  // namespace
-
-std::vector<PodView> WorkerNode::pod_views(Time elapsed) const {
-  std::vector<PodView> views;
-  for (const Uid uid : active) {
-    const PodWorker& w = pods.at(uid);
-    Resources use{0, memory_of(w, elapsed)};
-    for (std::size_t i = 0; i < w.containers.size(); ++i) {
-      const ContainerRun& c = w.containers[i];
-      if (c.is_alive()) use.cpu += idle_cpu_of(w, i);
-      if (c.stage == ContainerRun::Stage::starting) use.cpu += start_cpu_of(w, i);
-      // Samples are taken on requests, so an old sample means that there were none.
-      if (!c.serves || (elapsed - c.newer.at > 2 * kCpuWindow && applications.present(w.id(i)) == 0)) continue;
-      const bool fresh = elapsed - c.newer.at < kCpuWindow && c.newer.at - c.older.at <= 2 * kCpuWindow;
-      const ContainerRun::CpuSample& since = fresh ? c.older : c.newer;
-      use.cpu +=
-          (applications.cpu(w.id(i)) - since.used) / 1us / std::max<std::int64_t>(1000, (elapsed - since.at) / 1ms);
-    }
-    auto [state, tone] = state_on_node(w, kubelet.listed);
-    views.push_back({w.pod, total_of(w.spec()), use, std::move(state), tone});
-  }
-  return views;
-}
 
 void WorkerNode::describe(Describer& d) const {
   std::uint64_t asked = 0;

@@ -20,6 +20,5 @@ inline constexpr std::array kPodTimers{Label{"image pull"},   Label{"container b
 
 inline constexpr Duration kPodStatusPeriod = 10s;  ///< For repeating failed writes, and correcting what others wrote.
 inline constexpr Duration kShortestGrace = 1s;     ///< For evictions and forced deletions.
-inline constexpr Duration kCpuWindow = 5s;
 
 }  // namespace netsplit::kubernetes

@@ -128,7 +128,6 @@ void WorkerNode::on_load_changed(ContainerId id, Outbox& out) {
   if (at == pods.end() || id.index >= at->second.containers.size()) return;
   ContainerRun& c = at->second.containers[id.index];
   if (!c.serves) return;
-  if (out.elapsed() - c.newer.at >= kCpuWindow) c.older = std::exchange(c.newer, {out.elapsed(), applications.cpu(id)});
   const bool takes_memory = image_of(c).memory_ki_per_request > 0;
   if (takes_memory) watch_memory(out);
   if (c.stage == ContainerRun::Stage::draining || has_to_wake_a_prober(at->second, id.index) ||

@@ -32,14 +32,6 @@ struct FailPod {
   bool operator==(const FailPod&) const = default;
 };
 
-struct PodView {
-  Ref pod;
-  Resources requests;
-  Resources use;      ///< CPU is averaged over the last few seconds.
-  std::string state;  ///< "Running", "NotReady", "Init:0/1", "CrashLoopBackOff", "Terminating"
-  Tone tone = Tone::plain;
-};
-
 struct WorkerNode {
   struct Config {
     Machine machine;
@@ -85,8 +77,6 @@ struct WorkerNode {
   void describe(Describer& d) const;
   /// The pods with a container whose process exists. For a node that is down, those that ran at the crash.
   std::vector<Ref> running_pods() const;
-  /// The active pods, oldest first. `elapsed` is on this node's clock.
-  std::vector<PodView> pod_views(Time elapsed) const;
   PodUsage usage(Time elapsed) const;
   /// A claim of the pod that is not attached to this node yet, or null.
   const VolumeClaim* awaited_claim(const Object& pod) const;

@@ -1,6 +1,7 @@
 #include "core/protocols/kubernetes/api_server/api_server.h"
 #include "core/protocols/kubernetes/node/worker_node.h"
 #include "core/protocols/kubernetes/objects/policies.h"
+#include "core/timeline/description.h"
 #include "tests/protocols/kubernetes/lab.h"
 
 namespace netsplit::kubernetes::kubelet_test {
@@ -188,7 +189,7 @@ TEST_CASE("init containers run in order, and a sidecar ends after the job", "[ku
                                {.name = "migrate", .image = "migrate"}};
         }));
   CHECK(c.status_at(9s).phase == Phase::pending);
-  CHECK(c.node().pod_views(9s).at(0).state == "Init:1/2");
+  CHECK(describe_node(c.world, c.world.find("n1")).role.find("its pods")->children.at(0).cells.at(1) == "Init:1/2");
   CHECK(c.status_at(11s).ready);
   CHECK(c.status_at(13s).phase == Phase::succeeded);
   CHECK(c.when("Started") == Seconds{5, 8, 10});
@@ -286,7 +287,7 @@ TEST_CASE("a container is killed at its memory limit", "[kubernetes]") {
   for (const char* image : {"leak", "fat"})
     c.add(image, with(image, [](PodSpec& s) { s.containers[0].limits.memory = 100 * kMebibyte; }));
   CHECK(c.status_at(84s, "leak").containers.at(0).restarts == 0);
-  CHECK(c.node().pod_views(55s).at(0).use.memory / kMebibyte == 69);
+  CHECK(c.node().usage(55s).pods.at(0).memory / kMebibyte == 69);
   CHECK(c.status_at(86s, "leak").containers.at(0).last_reason == "OOMKilled");
   CHECK(c.status("fat").containers.at(0).reason == "CrashLoopBackOff");
   CHECK(c.status("fat").containers.at(0).last_reason == "OOMKilled");
@@ -485,7 +486,6 @@ TEST_CASE("a scrape tells what each running pod has used", "[kubernetes]") {
   REQUIRE(samples.size() == 1);
   CHECK((samples[0].cpu + 50ms) / 100ms == 50);
   CHECK(samples[0].memory == 20 * kMebibyte);
-  CHECK(c.node().pod_views(25s).at(0).use == Resources{250, 20 * kMebibyte});
 }
 
 }  // namespace netsplit::kubernetes::kubelet_test
