@@ -3,6 +3,7 @@
 
 #include "core/contracts/contender.h"
 #include "core/protocols/abd/claims.h"
+#include "core/protocols/abd/facts.h"
 #include "core/protocols/abd/mutations.h"
 #include "core/protocols/abd/pending_requests.h"
 #include "core/protocols/abd/server.h"
@@ -51,7 +52,8 @@ const Family& family() {
                                   .notes = kNotes,
                                   .terms = kTerms,
                                   .contenders = [] { return std::span<const Contender>(kContenders); },
-                                  .health_probe = &health_probe};
+                                  .health_probe = &health_probe,
+                                  .facts = &fact_sources};
   return kFamily;
 }
 

@@ -78,7 +78,7 @@ constexpr std::array kTerms{
         told_as("A write is confirmed only when its timestamp is certainly in the past, by every clock (Spanner).")},
 };
 
-constexpr std::array kFacts{table_facts<&read_tables>()};
+constexpr std::array kFacts{table_facts<&read_tables>(), node_facts<facts::StoredValue, &read_stored_values>()};
 
 }  // namespace
 

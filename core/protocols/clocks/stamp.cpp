@@ -1,5 +1,7 @@
 #include "core/protocols/clocks/stamp.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 
 namespace netsplit::clocks {
@@ -12,18 +14,22 @@ std::string milliseconds(Time time) {
   return std::to_string(microseconds / 1000) + "." + std::string(3 - part.size(), '0') + part + " ms";
 }
 
+std::string scalar_text_of(const Stamp& stamp, OrderBy order, const std::string& replica) {
+  if (order == OrderBy::lamport) return std::to_string(stamp.time.count) + " " + replica;
+  return milliseconds(stamp.time.wall) + (order == OrderBy::hybrid ? " +" + std::to_string(stamp.time.count) : "");
+}
+
 }  // namespace
 
 std::string text_of(const Stamp& stamp, OrderBy order, const Describer& d) {
-  switch (order) {
-    case OrderBy::arrival: return "none";
-    case OrderBy::lamport: return std::to_string(stamp.time.count) + " " + d.node_name(stamp.replica);
-    case OrderBy::vector: return stamp.seen.text(d);
-    case OrderBy::hybrid: return milliseconds(stamp.time.wall) + " +" + std::to_string(stamp.time.count);
-    case OrderBy::wall_clock:
-    case OrderBy::truetime: break;
-  }
-  return milliseconds(stamp.time.wall);
+  if (is_decided_by_stamp(order)) return scalar_text_of(stamp, order, d.node_name(stamp.replica));
+  return order == OrderBy::vector ? stamp.seen.text(d) : "none";
+}
+
+std::string short_text_of(const Stamp& stamp, OrderBy order, const std::string& replica) {
+  const std::int64_t wall = stamp.time.wall / ms(1);
+  const bool is_time = (order == OrderBy::wall_clock || order == OrderBy::truetime) && wall >= 0;
+  return is_time ? fmt::format("{}.{:03} s", wall / 1000, wall % 1000) : scalar_text_of(stamp, order, replica);
 }
 
 std::uint32_t Write::wire_bytes() const {

@@ -39,6 +39,10 @@ inline bool earlier(const Stamp& a, const Stamp& b) {
   return a.replica == b.replica ? a.number() < b.number() : a.replica < b.replica;
 }
 std::string text_of(const Stamp& stamp, OrderBy order, const Describer& d);
+/// Whether a single stamp decides which write is kept.
+inline bool is_decided_by_stamp(OrderBy order) { return order != OrderBy::arrival && order != OrderBy::vector; }
+/// With a time of day only to the millisecond. `replica` is the name of the stamp's. REQUIRES: stamps decide.
+std::string short_text_of(const Stamp& stamp, OrderBy order, const std::string& replica);
 
 struct Write {
   std::string key;

@@ -3,9 +3,26 @@
 #include "core/protocols/clocks/time_store.h"
 #include "core/protocols/parts/clocks/clock_table.h"
 
-// The clocks of the replicas that order writes by TrueTime, and the write that waits.
 namespace netsplit::clocks {
 
+void read_stored_values(const World& world, NodeId node, std::vector<facts::StoredValue>& out) {
+  const auto* store = world.role(node).as<TimeStore>();
+  if (!store) return;
+  const OrderBy order = store->config.order_by;
+  const auto stamp_of = [&](const Write& write) {
+    return is_decided_by_stamp(order) ? short_text_of(write.stamp, order, world.host(write.stamp.replica).name) : "";
+  };
+  for (const auto& [key, kept] : store->disk.values) {
+    if (out.size() == facts::StoredValue::kMost) return;
+    bool found = false;
+    const std::string value = store->value_of(key, &found);
+    out.push_back({key, found ? value : "erased", kept.size() == 1 ? stamp_of(kept.front()) : ""});
+  }
+  if (const std::optional<Write>& lost = store->discarded.value)
+    out.push_back({lost->key, lost->erases ? "erased" : lost->value, stamp_of(*lost), true});
+}
+
+/// The clocks of the replicas that order writes by TrueTime, and the write that waits.
 void read_tables(const World& world, std::vector<facts::Table>& all) {
   facts::Table table{"TrueTime"};
   Time commit{};

@@ -99,6 +99,7 @@ struct TimeStore {
   bool receive(NodeId from, const Value& message, Outbox& out);
   void timeout(Timer timer, Outbox& out);
   void describe(Describer& d) const;
+  std::string value_of(const std::string& key, bool* found) const;
   bool operator==(const TimeStore&) const = default;
 
   // For ReplicasAgree (core/contracts/convergence.h).
@@ -116,7 +117,6 @@ struct TimeStore {
               Outbox& out);
   void apply(const Write& write, Outbox& out);
   bool is_later(const Stamp& a, const Stamp& b) const;
-  std::string value_of(const std::string& key, bool* found) const;
   void hear(const Receipt& receipt, Outbox& out);
   void hear(const Gossip& gossip, Outbox& out);
   void forget_what_all_have();

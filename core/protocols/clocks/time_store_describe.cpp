@@ -1,5 +1,3 @@
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <array>
 
@@ -10,22 +8,16 @@ namespace {
 
 constexpr std::size_t kKeysShown = 20;
 
-/// A time of day is given to the millisecond.
-std::string short_text_of(const Stamp& stamp, OrderBy order, Describer& d) {
-  const std::int64_t wall = stamp.time.wall / ms(1);
-  const bool is_time = (order == OrderBy::wall_clock || order == OrderBy::truetime) && wall >= 0;
-  return is_time ? fmt::format("{}.{:03} s", wall / 1000, wall % 1000) : text_of(stamp, order, d);
-}
-
 /// Only the stamps that decide which write is kept.
 void describe_stamps(const TimeStore& store, Describer& d) {
   const OrderBy order = store.config.order_by;
-  if (order == OrderBy::arrival || order == OrderBy::vector) return;
+  if (!is_decided_by_stamp(order)) return;
+  const auto text = [&](const Stamp& stamp) { return short_text_of(stamp, order, d.node_name(stamp.replica)); };
   d.begin("stamp");
   std::size_t keys = 0;
   for (const auto& [key, kept] : store.disk.values) {
     if (++keys > kKeysShown) break;
-    if (kept.size() == 1) d.text(key, short_text_of(kept.front().stamp, order, d));
+    if (kept.size() == 1) d.text(key, text(kept.front().stamp));
   }
   d.end();
   const std::optional<Write>& discarded = store.discarded.value;
@@ -33,7 +25,7 @@ void describe_stamps(const TimeStore& store, Describer& d) {
   d.begin("discarded write");
   d.text("key", discarded->key);
   d.text("value", discarded->erases ? "erased" : discarded->value, Tone::waiting);
-  d.text("stamp", short_text_of(discarded->stamp, order, d));
+  d.text("stamp", text(discarded->stamp));
   d.end();
 }
 

@@ -53,6 +53,18 @@ void read_copy_holder(const World& world, NodeId node, std::vector<facts::CopyHo
   if (world.role(node).as<Server>()) out.push_back({{}, &find_stored_copy});
 }
 
+void read_stored_values(const World& world, NodeId node, std::vector<facts::StoredValue>& out) {
+  const auto* server = world.role(node).as<Server>();
+  if (!server) return;
+  for (const auto& [part, tree] : server->disk.parts)
+    tree.for_each({}, [&](const MerkleTree::Item& item) {
+      if (out.size() == facts::StoredValue::kMost) return;
+      bool found = false;
+      const std::string value = item.object.text(&found);
+      out.push_back({item.key, found ? value : "erased"});
+    });
+}
+
 void read_copy_use(const Value& value, std::vector<facts::CopyUse>& out) {
   const auto* informed_request = value.as<InformedRequest>();
   const auto* informed_reply = value.as<InformedReply>();

@@ -10,6 +10,7 @@ namespace netsplit::dynamo {
 std::span<const FactSource> fact_sources() {
   static constexpr std::array kSources{
       node_facts<facts::CopyHolder, &read_copy_holder>(),
+      node_facts<facts::StoredValue, &read_stored_values>(),
       value_facts<facts::CopyUse, &read_copy_use>(),
       node_facts<facts::Belief, &read_beliefs>(),
       value_facts<facts::Belief, &read_rumours>(),

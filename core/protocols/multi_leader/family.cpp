@@ -4,6 +4,7 @@
 #include "core/contracts/convergence.h"
 #include "core/protocols/family.h"
 #include "core/protocols/multi_leader/claims.h"
+#include "core/protocols/multi_leader/facts.h"
 #include "core/protocols/multi_leader/mutations.h"
 #include "core/protocols/multi_leader/pending_requests.h"
 
@@ -36,7 +37,8 @@ const Family& family() {
       .title = "multi-leader",
       .about = "a ring, a star or all to all: conflicting writes, and who loses when the last writer wins",
       .roles = kRoles,
-      .terms = kTerms};
+      .terms = kTerms,
+      .facts = &fact_sources};
   return kFamily;
 }
 

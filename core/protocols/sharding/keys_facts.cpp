@@ -53,6 +53,17 @@ void read_key_holder(const World& world, NodeId node, std::vector<facts::KeyHold
   if (const auto* shard = world.role(node).as<Shard>()) out.push_back({shard->disk.balancer});
 }
 
+void read_stored_values(const World& world, NodeId node, std::vector<facts::StoredValue>& out) {
+  const auto* shard = world.role(node).as<Shard>();
+  if (!shard) return;
+  for (const Holding& part : shard->disk.parts)
+    for (std::size_t b = 0; b < kv::Map::kBuckets && part.data.size() > 0; ++b)
+      for (const auto& [key, value] : part.data.bucket(b)) {
+        if (out.size() == facts::StoredValue::kMost) return;
+        out.push_back({key, value});
+      }
+}
+
 void read_key_request(const Value& message, std::vector<facts::KeyRequest>& out) {
   if (const auto* ask = message.as<Ask>()) out.push_back({ask->request.op.key, place_of(ask->request.op.key, true)});
 }

@@ -1,14 +1,16 @@
 #include "web/views/scene/paint/captions.h"
 
+#include <algorithm>
 #include <cmath>
 #include <optional>
 #include <utility>
 
+#include "core/contracts/facts/stored_value.h"
 #include "core/contracts/resource.h"
 #include "core/protocols/catalog.h"
+#include "core/protocols/facts.h"
 #include "core/protocols/mesh_graph.h"
 #include "core/text/plain_text.h"
-#include "core/timeline/brief.h"
 #include "web/base/words.h"
 
 namespace netsplit {
@@ -48,21 +50,19 @@ void Captions::add_values(const World& world, NodeId node) {
   constexpr std::size_t kLongestKey = 12;
   constexpr std::size_t kLongestValue = 20;
   std::vector<facts::Table::Text>& gauges = captions_[index_of(node)].gauges;
-  const RoleEntry* role = find_role(world.host(node).role_name);
-  if (!role || role->contract != "kv") return;
-  const Described described = describe_briefly(world, node).role;
-  const Described* values = described.find("value");
-  if (!values) return;
-  too_many_keys_ = too_many_keys_ || values->children.size() > kMostKeys;
-  for (const Described& value : values->children)
-    gauges.push_back({one_line(value.name, kLongestKey) + ": " + one_line(value.text, kLongestValue)});
-  const Described* stamps = described.find("stamp");
-  if (!stamps || stamps->children.size() != 1 || gauges.size() != 1) return;
-  gauges.push_back({trf("stamp {}", one_line(stamps->children.front().text, kLongestValue))});
-  const Described* discarded = described.find("discarded write");
-  if (!discarded) return;
-  gauges.push_back({trf("discarded: {}", one_line(discarded->find("value")->text, kLongestValue)), Tone::waiting});
-  gauges.push_back({trf("stamp {}", one_line(discarded->find("stamp")->text, kLongestValue)), Tone::waiting});
+  const auto values = facts_of<facts::StoredValue>(world, node);
+  const auto kept = static_cast<std::size_t>(
+      std::count_if(values.begin(), values.end(), [](const facts::StoredValue& one) { return !one.is_discarded; }));
+  too_many_keys_ = too_many_keys_ || kept >= facts::StoredValue::kMost;
+  const bool has_stamps = kept == 1 && !values.front().stamp.empty();
+  for (const facts::StoredValue& one : values) {
+    if (one.is_discarded && !has_stamps) continue;
+    const Tone tone = one.is_discarded ? Tone::waiting : Tone::plain;
+    const std::string value = one_line(one.value, kLongestValue);
+    gauges.push_back(
+        {one.is_discarded ? trf("discarded: {}", value) : one_line(one.key, kLongestKey) + ": " + value, tone});
+    if (has_stamps) gauges.push_back({trf("stamp {}", one_line(one.stamp, kLongestValue)), tone});
+  }
 }
 
 void Captions::follow(const World& world, const Standings& standings) {

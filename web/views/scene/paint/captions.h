@@ -15,13 +15,10 @@ struct Caption {
   bool ejected = false;
 };
 
-/// A role offers its data as the group "value", with a field for each key, and their timestamps as the group "stamp".
-/// The group "discarded write" has the value and the stamp of a write that it did not keep.
 class Captions {
  public:
   static constexpr std::size_t kMostNodes = 24;
   static constexpr std::size_t kMostNodesWithValues = 10;
-  static constexpr std::size_t kMostKeys = 2;
 
   void follow(const World& world, const Standings& standings);
   const Caption& of(NodeId node) const;
