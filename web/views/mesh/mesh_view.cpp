@@ -1,5 +1,6 @@
-// What the view shows, and its requests. mesh_picture.cpp draws the graph.
 #include "web/views/mesh/mesh_view.h"
+
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <utility>
@@ -9,6 +10,7 @@
 #include "web/base/format.h"
 #include "web/base/words.h"
 #include "web/views/dashboard/flow.h"
+#include "web/views/mesh/call_graph_picture.h"
 
 namespace netsplit {
 namespace {
@@ -43,6 +45,35 @@ void draw_way(const PanelContext& context, const MeshRequest& request) {
 
 }  // namespace
 
+bool mesh_view::offer_box(const PanelContext& context, const std::string& id, Rect box, bool chosen) {
+  ImGui::SetCursorScreenPos(box.min);
+  // A touch that scrolled is no click.
+  const bool pressed = ImGui::InvisibleButton(id.c_str(), {box.width(), box.height()}) &&
+                       (!ImGui::IsMouseReleased(0) || ImGui::GetIO().MouseDragMaxDistanceSqr[0] < 36);
+  if (!ImGui::IsItemVisible()) return pressed;
+  if (chosen || ImGui::IsItemHovered())
+    ImGui::GetWindowDrawList()->AddRectFilled(
+        box.min, box.max, chosen ? context.colours().accent_soft : context.colours().hovered, Theme::kCorner);
+  context.ui.log.add(id, box.min, box.max);
+  focus_ring(context.ui, box.min, box.max, Theme::kCorner);
+  return pressed;
+}
+
+ImU32 mesh_view::ink_of(const PanelContext& context, Tone tone, ImU32 plain) {
+  return tone == Tone::plain ? plain : context.ui.theme.tone(tone);
+}
+
+Point mesh_view::draw_call_graph(const PanelContext& context, const CallGraph& graph) {
+  const ImVec2 at = ImGui::GetCursorScreenPos();
+  const ImVec2 min = ImGui::GetWindowPos();
+  diagram::Meaning meaning;
+  diagram::Canvas canvas(*ImGui::GetWindowDrawList(), context.ui.theme,
+                         {{min.x, min.y}, {min.x + ImGui::GetWindowWidth(), min.y + ImGui::GetWindowHeight()}},
+                         meaning);
+  paint_call_graph(canvas, graph, {at.x, at.y});
+  return {at.x, at.y};
+}
+
 void MeshView::choose(std::string_view what) {
   listing_ = opens_latest_ = what == "request";
   opened_.reset();
@@ -74,8 +105,9 @@ void MeshView::follow(const PanelContext& context, const MeshReader& reader, flo
   due_ = ImGui::GetTime() + 0.5;
   stale_ = false;
   graphs_ = reader.graphs(world);
-  layouts_.clear();
-  for (const MeshGraph& graph : graphs_) layouts_.push_back(mesh_view::lay_out(graph, room, context.ui.pressable(0)));
+  pictures_.clear();
+  for (const MeshGraph& graph : graphs_)
+    pictures_.push_back(mesh_view::laid_out(mesh_view::call_graph_of(graph), room, context.ui.pressable(0)));
   read_requests(context, reader);
 }
 
@@ -92,9 +124,11 @@ void MeshView::read_requests(const PanelContext& context, const MeshReader& read
     };
     for (std::size_t node = 0; node < graph.nodes.size(); ++node)
       if (is_selected(node)) selected_words_ = mesh_view::sentence_of(graph.nodes[node]);
-    for (const MeshGraph::Edge& edge : graph.edges) {
+    for (std::size_t i = 0; i < graph.edges.size(); ++i) {
+      const MeshGraph::Edge& edge = graph.edges[i];
       if (edge.key == selected_.edge) selected_words_ = mesh_view::sentence_of(graph, edge);
       if (is_within(edge.from) || is_within(edge.to)) filter_.edges.push_back(edge.key);
+      pictures_[lane].calls[i].is_chosen = std::count(filter_.edges.begin(), filter_.edges.end(), edge.key) > 0;
     }
   }
   requests_ = reader.requests(context.world(), filter_);
@@ -107,6 +141,39 @@ void MeshView::read_requests(const PanelContext& context, const MeshReader& read
     opened_ = std::move(*std::max_element(failed.begin(), failed.end(), has_fewer_lines));
   else if (!opened_ || !context.playback.playing() || context.seeking)
     opened_ = requests_.empty() ? std::nullopt : std::optional(requests_.front());
+}
+
+void MeshView::draw_graph(const PanelContext& context, std::size_t lane) {
+  const MeshGraph& graph = graphs_[lane];
+  const mesh_view::CallGraph& picture = pictures_[lane];
+  const mesh_view::Line heading = mesh_view::heading_of(graph);
+  ImVec2 top = ImGui::GetCursorScreenPos();
+  top.y += 8 + draw_wrapped(ImGui::GetWindowDrawList(), context.fonts().semibold12,
+                            {top.x + ImGui::GetScrollX(), top.y + 4}, ImGui::GetWindowWidth() - 32,
+                            mesh_view::ink_of(context, heading.tone, context.colours().text), heading.text);
+  ImGui::SetCursorScreenPos(top);
+  const Point origin = mesh_view::draw_call_graph(context, picture);
+  const auto offer = [&](const std::string& id, const Box& place, const Selected& what) {
+    const auto [min, max] = mesh_view::moved_by(place, origin);
+    if (mesh_view::offer_box(context, id, {{min.x, min.y}, {max.x, max.y}}, selected_ == what)) select(what);
+    return ImGui::IsItemHovered();
+  };
+  for (std::size_t i = 0; i < graph.edges.size(); ++i) {
+    const MeshGraph::Edge& edge = graph.edges[i];
+    const std::string id = fmt::format("mesh.edge.{}.{}.{}{}", lane, graph.nodes[edge.from].name,
+                                       graph.nodes[edge.to].name, edge.mirror ? ".mirror" : "");
+    if (offer(id, picture.calls[i].box, {.edge = edge.key})) tooltip(context.ui, mesh_view::sentence_of(graph, edge));
+    if (!shows_worst_ || &edge != mesh_view::worst_edge(graphs_)) continue;
+    ImGui::SetScrollHereX();
+    ImGui::SetScrollHereY();
+  }
+  for (std::size_t i = 0; i < graph.nodes.size(); ++i)
+    if (const mesh_view::CallGraph::Node& node = picture.nodes[i];
+        node.box.size().y > 0 &&
+        offer(fmt::format("mesh.node.{}.{}", lane, node.name), node.box, {.lane = lane, .node = node.name}))
+      tooltip(context.ui, mesh_view::sentence_of(graph.nodes[i]));
+  ImGui::SetCursorScreenPos(top);
+  ImGui::Dummy({picture.size.x, picture.size.y});
 }
 
 void MeshView::draw_bar(const PanelContext& context, bool narrow) {

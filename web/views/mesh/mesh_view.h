@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "web/model/mesh/mesh_layout.h"
+#include "web/model/mesh/call_graph.h"
 #include "web/model/view_ids.h"
 #include "web/views/common/view.h"
 
@@ -32,13 +32,11 @@ class MeshView final : public View {
   void read_requests(const PanelContext& context, const MeshReader& reader);
   void select(const Selected& what);
   void draw_graph(const PanelContext& context, std::size_t lane);
-  void draw_edge(const PanelContext& context, std::size_t lane, std::size_t index, ImVec2 origin);
-  void draw_node(const PanelContext& context, std::size_t lane, std::size_t index, ImVec2 origin);
   void draw_bar(const PanelContext& context, bool narrow);
   void draw_requests(const PanelContext& context);
 
   std::vector<MeshGraph> graphs_;
-  std::vector<mesh_view::GraphLayout> layouts_;
+  std::vector<mesh_view::CallGraph> pictures_;
   std::vector<MeshRequest> requests_;
   std::optional<MeshRequest> opened_;  ///< It stays while the run goes on.
   Selected selected_;
@@ -61,6 +59,8 @@ namespace mesh_view {
 
 /// A box for the mouse, a finger and the keyboard. Returns true if it was pressed.
 bool offer_box(const PanelContext& context, const std::string& id, Rect box, bool chosen);
+/// Draws it at the cursor, which stays there. Returns that position.
+Point draw_call_graph(const PanelContext& context, const CallGraph& graph);
 /// `plain` is the colour of Tone::plain.
 ImU32 ink_of(const PanelContext& context, Tone tone, ImU32 plain);
 

@@ -4,7 +4,8 @@
 
 #include "tests/protocols/service_mesh/canary_shop.h"
 #include "tests/web/app/hands.h"
-#include "web/model/mesh/mesh_layout.h"
+#include "tests/web/views/scene/lone_stage.h"
+#include "web/views/mesh/call_graph_picture.h"
 
 namespace netsplit::mesh_view_test {
 namespace {
@@ -32,8 +33,22 @@ struct Reader : Desk {
   }
 };
 
-bool overlap(const Rect& a, const Rect& b) {
-  return a.min.x < b.max.x && b.min.x < a.max.x && a.min.y < b.max.y && b.min.y < a.max.y;
+int overlaps_among(const std::vector<Box>& boxes) {
+  int count = 0;
+  for (std::size_t i = 0; i < boxes.size(); ++i)
+    for (std::size_t j = 0; j < i; ++j) count += boxes[i].overlaps(boxes[j]) ? 1 : 0;
+  return count;
+}
+
+diagram::Meaning painted(const mesh_view::CallGraph& graph, const Box& room) {
+  const LoneStage stage;
+  ImGui::GetIO().DisplaySize = {100, 100};
+  ImGui::NewFrame();
+  diagram::Meaning meaning;
+  diagram::Canvas canvas(*ImGui::GetBackgroundDrawList(), stage.theme, room, meaning);
+  mesh_view::paint_call_graph(canvas, graph, {});
+  ImGui::EndFrame();
+  return meaning;
 }
 
 }  // namespace
@@ -90,21 +105,24 @@ TEST_CASE("a lesson's step opens the latest failed request", "[mesh view]") {
   CHECK(desk.text("/opened") == "false");
 }
 
-TEST_CASE("no two boxes overlap in a graph of 100 services with circles", "[mesh view]") {
+TEST_CASE("no two boxes or texts overlap in a graph of 100 services with circles", "[mesh view]") {
   MeshGraph graph;
   for (std::size_t i = 0; i < 100; ++i) graph.nodes.push_back({std::to_string(i), i % 5 == 4 ? i - 1 : i, 1 + i % 3});
   for (std::size_t i = 0; i < 270; ++i) graph.edges.push_back({i, i / 3, (i * 7 + 1) % 90, false, {.requests = 1}});
   for (const float room : {930.0f, 358.0f}) {
-    const mesh_view::GraphLayout layout = mesh_view::lay_out(graph, room, 0);
-    std::vector<Rect> boxes;
-    int misplaced = 0;
-    for (const auto* parts : {&layout.nodes, &layout.labels})
-      for (const auto& part : *parts) {
-        for (const Rect& other : boxes) misplaced += overlap(part.box, other) ? 1 : 0;
-        misplaced += part.box.empty() || part.box.min.x < 0 || part.box.max.x > layout.size.x ? 1 : 0;
-        boxes.push_back(part.box);
-      }
-    CHECK(misplaced == 0);
+    const mesh_view::CallGraph layout = mesh_view::laid_out(mesh_view::call_graph_of(graph), room, 0);
+    std::vector<Box> boxes;
+    for (const auto& node : layout.nodes) boxes.push_back(node.box);
+    for (const auto& call : layout.calls) boxes.push_back(call.box);
+    CHECK(overlaps_among(boxes) == 0);
+    CHECK(std::none_of(boxes.begin(), boxes.end(), [&](const Box& box) {
+      return box.size().x <= 0 || box.size().y <= 0 || box.min.x < 0 || box.max.x > layout.size.x;
+    }));
+    std::vector<Box> texts;
+    for (const auto& text : painted(layout, {{}, layout.size}).texts) texts.push_back(text.box);
+    CHECK(texts.size() > boxes.size());
+    CHECK(overlaps_among(texts) == 0);
+    CHECK(painted(layout, {{}, {room, 200}}).texts.size() < texts.size() / 4);
   }
 }
 
@@ -112,10 +130,10 @@ TEST_CASE("a long name takes several lines, and loses nothing", "[mesh view]") {
   MeshGraph graph;
   graph.nodes = {{"web", 0, 1}, {"productcatalogservice-v2", 1, 1}};
   graph.edges.push_back({1, 0, 1, false, {.requests = 1}});
-  const mesh_view::GraphLayout layout = mesh_view::lay_out(graph, 300, 0);
-  REQUIRE(layout.nodes[1].name.size() == 2);
-  CHECK(layout.nodes[1].name[0] + layout.nodes[1].name[1] == graph.nodes[1].name);
-  CHECK(layout.nodes[1].box.height() == layout.nodes[0].box.height() + mesh_view::kLineHeight);
+  const mesh_view::CallGraph layout = mesh_view::laid_out(mesh_view::call_graph_of(graph), 300, 0);
+  REQUIRE(layout.nodes[1].name_lines.size() == 2);
+  CHECK(layout.nodes[1].name_lines[0] + layout.nodes[1].name_lines[1] == graph.nodes[1].name);
+  CHECK(layout.nodes[1].box.size().y == layout.nodes[0].box.size().y + mesh_view::kLineHeight);
 }
 
 TEST_CASE("the enlarged view has the width of the window", "[mesh view]") {

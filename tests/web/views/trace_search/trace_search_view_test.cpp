@@ -97,6 +97,14 @@ TEST_CASE("the view shows what Jaeger has at the moment shown, and the truth on 
   CHECK(desk.has_widget("traces.graph"));
 }
 
+TEST_CASE("on a phone, the graph of services fits the screen", "[trace search]") {
+  Reader desk(shop(kJaeger), kPhone);
+  desk.text_at(20s);
+  tap(desk, "traces.page.graph");
+  CHECK_THAT(desk.text(), ContainsSubstring("api calls pay: "));
+  CHECK(desk.widget("traces.graph").max.x <= kPhone.x);
+}
+
 TEST_CASE("an alert leads to its panel, an exemplar, its trace, its log lines and the stage", "[trace search]") {
   Reader desk(shop(kJaeger), {1280, 1000});
   desk.app->ask("monitoring");

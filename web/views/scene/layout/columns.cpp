@@ -12,12 +12,13 @@
 #include "core/protocols/catalog.h"
 #include "core/protocols/parts/names.h"
 #include "core/protocols/parts/service/workflow_view.h"
+#include "web/base/layers.h"
 #include "web/views/common/log_marks.h"
 
 namespace netsplit {
 namespace {
 
-constexpr int kLeastColumns = 3;  ///< With fewer, clients beside their servers are just as clear.
+constexpr std::size_t kLeastColumns = 3;  ///< With fewer, clients beside their servers are just as clear.
 constexpr float kBetweenColumns = 56;
 constexpr float kBetweenKinds = 20;
 constexpr float kMeterRoom = 32;
@@ -29,10 +30,7 @@ constexpr Point kPile{24, 14};    ///< room for the outermost node's queued requ
 /// The call graph between a scenario's entries, each of which is one kind of node.
 struct Calls {
   std::vector<std::vector<std::size_t>> to;
-  std::vector<int> column;
-  std::vector<std::size_t> order;  ///< callers before callees, except in cycles
-
-  explicit Calls(std::size_t kinds) : to(kinds), column(kinds, 0) {}
+  std::vector<std::size_t> column = {};
 
   void add(std::size_t from, std::size_t whom) {
     if (from != whom && std::find(to[from].begin(), to[from].end(), whom) == to[from].end()) to[from].push_back(whom);
@@ -40,25 +38,6 @@ struct Calls {
   bool is_asked(std::size_t kind) const {
     return std::any_of(to.begin(), to.end(),
                        [&](const auto& all) { return std::find(all.begin(), all.end(), kind) != all.end(); });
-  }
-  void visit(std::size_t kind, std::vector<bool>& seen) {
-    if (seen[kind]) return;
-    seen[kind] = true;
-    for (const std::size_t next : to[kind]) visit(next, seen);
-    order.push_back(kind);
-  }
-  /// A kind's column is the length of the longest path to it.
-  void find_columns() {
-    std::vector<bool> seen(to.size());
-    for (const bool asked : {false, true})
-      for (std::size_t k = to.size(); k-- > 0;)
-        if (is_asked(k) == asked) visit(k, seen);
-    std::reverse(order.begin(), order.end());
-    std::vector<std::size_t> place(to.size());
-    for (std::size_t i = 0; i < order.size(); ++i) place[order[i]] = i;
-    for (const std::size_t kind : order)
-      for (const std::size_t next : to[kind])
-        if (place[next] > place[kind]) column[next] = std::max(column[next], column[kind] + 1);
   }
 };
 
@@ -128,7 +107,7 @@ float height_of(const Calls& calls, const std::vector<int>& place, std::size_t k
 
 std::vector<int> places_in_columns(const Calls& calls) {
   std::vector<int> place(calls.to.size(), 0);
-  for (int column = 0;; ++column) {
+  for (std::size_t column = 0;; ++column) {
     std::vector<std::size_t> here;
     for (std::size_t k = 0; k < calls.to.size(); ++k)
       if (calls.column[k] == column) here.push_back(k);
@@ -319,14 +298,14 @@ void find_columns(std::vector<LayoutNode>& nodes, const std::vector<Caller>& cal
   for (std::size_t k = 0; k < callers.size(); ++k)
     for (std::size_t i = 0; i < callers[k].count; ++i)
       if (callers[k].first + i < nodes.size()) kind_of[callers[k].first + i] = k;
-  Calls calls(callers.size());
+  Calls calls{std::vector<std::vector<std::size_t>>(callers.size())};
   for (const Caller& caller : callers) add_calls(calls, nodes, kind_of, caller);
   add_calls_to_replacements(calls, nodes, callers);
-  calls.find_columns();
+  calls.column = longest_path_layers(calls.to);
   if (callers.empty() || *std::max_element(calls.column.begin(), calls.column.end()) + 1 < kLeastColumns) return;
   const std::vector<int> place = places_in_columns(calls);
   for (std::size_t i = 0; i < nodes.size(); ++i) {
-    nodes[i].column = calls.column[kind_of[i]];
+    nodes[i].column = static_cast<int>(calls.column[kind_of[i]]);
     nodes[i].kind = place[kind_of[i]];
     nodes[i].has_meter = has_pool(nodes, callers[kind_of[i]]);
     // A queue's consumer is not a client of the system.

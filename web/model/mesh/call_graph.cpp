@@ -1,9 +1,11 @@
-#include "web/model/mesh/mesh_layout.h"
+#include "web/model/mesh/call_graph.h"
 
 #include <algorithm>
 #include <cmath>
 #include <tuple>
+#include <utility>
 
+#include "web/base/layers.h"
 #include "web/base/words.h"
 
 namespace netsplit::mesh_view {
@@ -15,37 +17,18 @@ constexpr float kCurveWidth = 20;
 constexpr float kArrowWidth = 14;
 constexpr float kMargin = 4;
 constexpr float kHeadingHeight = 18;
-constexpr float kLeastRoomForColumns = 530;
+constexpr float kNameHeight = 26;
 
-/// The column of each Service: one after the last of its callers. Calls that close a circle do not count.
-std::vector<std::size_t> columns_of(const MeshGraph& graph) {
-  const std::size_t count = graph.nodes.size();
-  std::vector<std::vector<std::size_t>> callees(count);
-  std::vector<std::size_t> callers(count);  // Those that have no column yet.
-  for (const MeshGraph::Edge& edge : graph.edges) {
-    const std::size_t from = graph.nodes[edge.from].service;
-    const std::size_t to = graph.nodes[edge.to].service;
-    if (from == to) continue;
-    callees[from].push_back(to);
-    ++callers[to];
-  }
-  std::vector<std::size_t> columns(count);
-  std::vector<bool> placed(count);
-  for (std::size_t round = 0; round < count; ++round) {
-    // A circle is entered where a call from outside has reached it.
-    const auto rank = [&](std::size_t i) { return placed[i] ? 3 : callers[i] == 0 ? 0 : columns[i] > 0 ? 1 : 2; };
-    std::size_t next = 0;
-    for (std::size_t i = 1; i < count; ++i)
-      if (rank(i) < rank(next)) next = i;
-    placed[next] = true;
-    for (const std::size_t callee : callees[next]) {
-      --callers[callee];
-      if (!placed[callee]) columns[callee] = std::max(columns[callee], columns[next] + 1);
-    }
-  }
+/// The column of each Service.
+std::vector<std::size_t> columns_of(const CallGraph& graph) {
+  std::vector<std::vector<std::size_t>> callees(graph.nodes.size());
+  for (const CallGraph::Call& call : graph.calls)
+    if (const std::size_t from = graph.nodes[call.from].service, to = graph.nodes[call.to].service; from != to)
+      callees[from].push_back(to);
+  std::vector<std::size_t> columns = longest_path_layers(callees);
   // Only what nobody calls is in the first column, which has no room for labels.
-  for (const MeshGraph::Edge& edge : graph.edges) {
-    std::size_t& column = columns[graph.nodes[edge.to].service];
+  for (const CallGraph::Call& call : graph.calls) {
+    std::size_t& column = columns[graph.nodes[call.to].service];
     column = std::max<std::size_t>(column, 1);
   }
   return columns;
@@ -72,24 +55,22 @@ std::vector<std::string> name_lines(std::string_view name, float width) {
 
 class Placer {
  public:
-  Placer(const MeshGraph& graph, float room, float least_height)
+  Placer(CallGraph& graph, float room, float least_height)
       : graph_(graph), least_height_(least_height), columns_(columns_of(graph)) {
-    layout_.stacked = room < kLeastRoomForColumns;
+    graph_.stacked = room < kLeastRoomForColumns;
     const float gaps =
         columns_.empty() ? 0.0f : static_cast<float>(*std::max_element(columns_.begin(), columns_.end()));
     const float spare = std::floor((room - 2 * kMargin - kNodeWidth - gaps * step()) / (2 * gaps + 1));
     node_width_ += std::clamp(spare, 0.0f, 56.0f);
     curve_width_ += std::clamp(spare, 0.0f, 80.0f);
-    if (layout_.stacked) label_width_ = node_width_ = std::max(std::floor((room - kArrowWidth) / 2) - kMargin, 40.0f);
-    layout_.nodes.resize(graph.nodes.size());
-    layout_.labels.resize(graph.edges.size());
+    if (graph_.stacked) label_width_ = node_width_ = std::max(std::floor((room - kArrowWidth) / 2) - kMargin, 40.0f);
   }
 
-  GraphLayout place() && {
+  void place() {
     std::vector<std::size_t> order(graph_.nodes.size());
     std::vector<bool> has_calls(order.size());
-    for (const MeshGraph::Edge& edge : graph_.edges)
-      has_calls[graph_.nodes[edge.from].service] = has_calls[graph_.nodes[edge.to].service] = true;
+    for (const CallGraph::Call& call : graph_.calls)
+      has_calls[graph_.nodes[call.from].service] = has_calls[graph_.nodes[call.to].service] = true;
     for (std::size_t i = 0; i < order.size(); ++i) order[i] = i;
     // Services that nobody has called come last. Within a group, the Service comes before its workloads.
     const auto key = [&](std::size_t i) {
@@ -101,20 +82,19 @@ class Placer {
     std::vector<float> ends(order.size() + 3, kMargin);  // Of each column.
     for (std::size_t at = 0, idle = 0; at < order.size();) {
       const std::size_t service = order[at];
-      const std::size_t column = layout_.stacked ? 0 : has_calls[service] ? columns_[service] : idle++ % 3;
+      const std::size_t column = graph_.stacked ? 0 : has_calls[service] ? columns_[service] : idle++ % 3;
 
-      const float x = kMargin + (layout_.stacked ? label_width_ + kArrowWidth : step() * static_cast<float>(column));
+      const float x = kMargin + (graph_.stacked ? label_width_ + kArrowWidth : step() * static_cast<float>(column));
       float& y = ends[column];
       const std::size_t first = at;
       while (at < order.size() && graph_.nodes[order[at]].service == service)
         y = place_node(order[at++], x, y) + kMargin;
       if (at - first > 1)
-        layout_.groups.push_back({{x - kMargin, layout_.nodes[service].box.min.y - kMargin},
-                                  {x + node_width_ + kMargin, layout_.nodes[order[at - 1]].box.max.y + kMargin}});
-      layout_.size = {std::max(layout_.size.x, x + node_width_ + kMargin), std::max(layout_.size.y, y + kMargin)};
+        graph_.groups.push_back({{x - kMargin, graph_.nodes[service].box.min.y - kMargin},
+                                 {x + node_width_ + kMargin, graph_.nodes[order[at - 1]].box.max.y + kMargin}});
+      graph_.size = {std::max(graph_.size.x, x + node_width_ + kMargin), std::max(graph_.size.y, y + kMargin)};
       y += 2 * kMargin;
     }
-    return std::move(layout_);
   }
 
  private:
@@ -123,39 +103,33 @@ class Placer {
   /// Returns where the node and the labels before it end.
   float place_node(std::size_t index, float x, float top) {
     float y = top;
-    for (std::size_t i = 0; i < graph_.edges.size(); ++i) {
-      const MeshGraph::Edge& edge = graph_.edges[i];
-      if (edge.to != index) continue;
-      GraphLayout::Part& label = layout_.labels[i];
-      label.lines = label_of(graph_, edge);
-      if (layout_.stacked) label.lines.push_back({trf("from {}", graph_.nodes[edge.from].name)});
+    for (CallGraph::Call& label : graph_.calls) {
+      if (label.to != index) continue;
+      if (graph_.stacked) label.lines.push_back({trf("from {}", graph_.nodes[label.from].name)});
       const float height = std::max(least_height_, height_of(label.lines) + kMargin);
       label.box = {{x - kArrowWidth - label_width_, y}, {x - kArrowWidth, y + height}};
       y += height + 2;
     }
-    GraphLayout::Part& node = layout_.nodes[index];
-    node.name = name_lines(graph_.nodes[index].name, node_width_);
-    node.lines = notes_of(graph_.nodes[index]);
-    const bool calls = std::any_of(graph_.edges.begin(), graph_.edges.end(),
-                                   [&](const MeshGraph::Edge& edge) { return edge.from == index; });
-    const bool has_instances = graph_.nodes[index].instances > 0;
-    if (layout_.stacked && calls && !has_instances && y == top) return top - 3 * kMargin;
-    node.is_heading = !calls && !has_instances && y == top;
+    CallGraph::Node& node = graph_.nodes[index];
+    node.name_lines = name_lines(node.name, node_width_);
+    const bool calls = std::any_of(graph_.calls.begin(), graph_.calls.end(),
+                                   [&](const CallGraph::Call& call) { return call.from == index; });
+    if (graph_.stacked && calls && !node.has_instances && y == top) return top - 3 * kMargin;
+    node.is_heading = !calls && !node.has_instances && y == top;
     const float height =
         std::max(least_height_, (node.is_heading ? kHeadingHeight : kNameHeight) +
-                                    kLineHeight * static_cast<float>(node.name.size() - 1 + node.lines.size()));
+                                    kLineHeight * static_cast<float>(node.name_lines.size() - 1 + node.lines.size()));
     const float start = std::max(top, (top + y - 2 - height) / 2);
     node.box = {{x, start}, {x + node_width_, start + height}};
     return std::max(y, start + height);
   }
 
-  const MeshGraph& graph_;
+  CallGraph& graph_;
   float least_height_;
   std::vector<std::size_t> columns_;
   float label_width_ = kLabelWidth;
   float node_width_ = kNodeWidth;
   float curve_width_ = kCurveWidth;
-  GraphLayout layout_;
 };
 
 }  // namespace
@@ -174,8 +148,21 @@ const MeshGraph::Edge* worst_edge(const std::vector<MeshGraph>& graphs) {
   return worst;
 }
 
-GraphLayout lay_out(const MeshGraph& graph, float room, float least_height) {
-  return Placer(graph, room, least_height).place();
+CallGraph call_graph_of(const MeshGraph& mesh) {
+  CallGraph graph;
+  for (const MeshGraph::Node& node : mesh.nodes)
+    graph.nodes.push_back({node.name, node.service, node.instances > 0, notes_of(node)});
+  for (const MeshGraph::Edge& edge : mesh.edges) {
+    const CallFigures& figures = edge.figures;
+    graph.calls.push_back({edge.from, edge.to, label_of(mesh, edge), tone_of(figures), figures.window != mesh.window});
+    if (edge.is_sent) graph.calls.back().is_encrypted = figures.encrypted == figures.requests;
+  }
+  return graph;
+}
+
+CallGraph laid_out(CallGraph graph, float room, float least_height) {
+  Placer(graph, room, least_height).place();
+  return graph;
 }
 
 }  // namespace netsplit::mesh_view
