@@ -57,10 +57,18 @@ def check_web_floors(all_files: list[str]) -> Iterator[str]:
 
 def check_canvas(all_files: list[str]) -> Iterator[str]:
     """In the pictures of a run only Canvas draws, so that each has words and is tested for overlaps."""
-    pictures = ("web/views/diagram/", "web/views/scene/paint/", "web/views/scene/lesson/")
+    pictures = (
+        "web/views/aws/aws_pictures.",
+        "web/views/diagram/",
+        "web/views/draw/parts_",
+        "web/views/mesh/call_graph_picture.",
+        "web/views/scene/lesson/",
+        "web/views/scene/paint/",
+        "web/views/trace_search/service_graph.",
+    )
     for name in all_files:
         if not name.startswith(pictures) or name.startswith("web/views/diagram/canvas."):
             continue
         for number, line in enumerate((ROOT / name).read_text(encoding="utf-8").splitlines(), 1):
-            if "DrawList" in line:
+            if "DrawList" in line and "Canvas canvas(*ImGui::Get" not in line:
                 yield f"{name}:{number}: draws on ImGui's list; expected a call of diagram::Canvas"

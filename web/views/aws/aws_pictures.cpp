@@ -8,6 +8,7 @@
 #include "web/base/widgets/text_fields.h"
 #include "web/base/words.h"
 #include "web/views/aws/aws_view.h"
+#include "web/views/diagram/canvas.h"
 #include "web/views/mesh/mesh_view.h"
 
 namespace netsplit {
@@ -21,54 +22,51 @@ constexpr float kBandHeight = 18;  ///< Of a VPC's name, and of a subnet's.
 constexpr float kHopHeight = 40;
 constexpr float kHopGap = 20;
 
+Rect rect_of(const Box& box) { return {{box.min.x, box.min.y}, {box.max.x, box.max.y}}; }
+
+/// The room for one line of text.
+Box line_between(float left, float right, float middle) { return {{left, middle - 8}, {right, middle + 8}}; }
+
 /// Returns where the next mark ends.
-float draw_mark(const PanelContext& context, const aws_view::Mark& mark, const char* icon, ImVec2 right) {
+float paint_mark(diagram::Canvas& canvas, const aws_view::Mark& mark, const char* icon, Point right) {
   if (mark.text.empty()) return right.x;
-  ImDrawList& out = *ImGui::GetWindowDrawList();
-  ImFont* font = icon ? context.fonts().semibold12 : context.fonts().regular12;
-  const ImU32 ink = mesh_view::ink_of(context, mark.tone, context.colours().muted);
-  const float left = right.x - text_width(font, mark.text) - (icon ? 19.0f : 0.0f);
-  draw_text_right(out, font, {right.x, right.y - 7}, ink, mark.text);
-  if (icon) draw_icon(out, context.fonts().icon16, {left + 8, right.y}, ink, icon);
-  return left - 8;
+  const ImU32 ink = mark.tone == Tone::plain ? canvas.colours().muted : canvas.tone(mark.tone);
+  const Box text = canvas.text(right, mark.text, {ink, 12, icon != nullptr, diagram::Type::Align::right});
+  if (icon) canvas.icon({text.min.x - 11, right.y}, 16, ink, icon);
+  return text.min.x - (icon ? 27.0f : 8.0f);
 }
 
 /// Frames each stretch of hops in one line that are in the same VPC, or in the same subnet.
-void draw_bands(const PanelContext& context, const std::vector<ShownHop>& hops, const std::vector<Rect>& boxes,
-                bool of_subnets) {
-  ImDrawList& out = *ImGui::GetWindowDrawList();
+void paint_bands(diagram::Canvas& canvas, const std::vector<ShownHop>& hops, const std::vector<Box>& boxes,
+                 bool of_subnets) {
+  const Palette& colours = canvas.colours();
   const auto name = [&](std::size_t i) -> const std::string& { return of_subnets ? hops[i].subnet : hops[i].vpc; };
-  const float margin = of_subnets ? 3 : 6;
   for (std::size_t first = 0, last = 0; first < hops.size(); first = ++last) {
     while (last + 1 < hops.size() && name(last + 1) == name(first) && boxes[last + 1].min.y == boxes[first].min.y)
       ++last;
     if (name(first).empty()) continue;
-    const ImVec2 min{boxes[first].min.x - margin, boxes[first].min.y - kBandHeight * (of_subnets ? 1.0f : 2.0f)};
-    const ImVec2 max{boxes[last].max.x + margin, boxes[last].max.y + margin};
-    out.AddRectFilled(min, max, of_subnets ? context.colours().zone_fill : context.colours().region_fill,
-                      Theme::kCorner);
-    out.AddRect(min, max, context.colours().region_line, Theme::kCorner);
-    draw_text_cut(out, context.fonts().regular12, {min.x + 6, min.y + 2}, max.x - min.x - 12, context.colours().muted,
-                  of_subnets ? name(first) : trf("VPC {}", name(first)));
+    Box band = boxes[first].joined(boxes[last]).grown(of_subnets ? 3 : 6);
+    band.min.y = boxes[first].min.y - kBandHeight * (of_subnets ? 1.0f : 2.0f);
+    canvas.box(band, {of_subnets ? colours.zone_fill : colours.region_fill, colours.region_line, 1});
+    canvas.name_in(line_between(band.min.x + 6, band.max.x - 6, band.min.y + kBandHeight / 2),
+                   of_subnets ? name(first) : trf("VPC {}", name(first)), {colours.muted, 12});
   }
 }
 
-void draw_hop(const PanelContext& context, const ShownHop& hop, Rect box, bool is_last) {
-  ImDrawList& out = *ImGui::GetWindowDrawList();
-  const Palette& colours = context.colours();
+void paint_hop(diagram::Canvas& canvas, const ShownHop& hop, const Box& box, bool is_last) {
   const bool passes = hop.tone == Tone::good;
-  const ImU32 ink = passes ? colours.muted : context.ui.theme.tone(hop.tone);
-  const float middle = (box.min.y + box.max.y) / 2;
-  if (!passes) out.AddRectFilled(box.min, box.max, context.ui.theme.tone_soft(hop.tone), Theme::kCorner);
-  out.AddRect(box.min, box.max, passes ? colours.faint : ink, Theme::kCorner, 0, passes ? 1 : 2);
-  draw_text_cut(out, context.fonts().regular12, {box.min.x + 6, hop.name.empty() ? middle - 7 : box.min.y + 4},
-                box.width() - 10, ink, hop.kind);
-  draw_text_cut(out, context.fonts().semibold12, {box.min.x + 6, middle}, box.width() - 10, colours.text, hop.name);
+  const ImU32 ink = passes ? canvas.colours().muted : canvas.tone(hop.tone);
+  const float middle = box.centre().y;
+  const auto line = [&](float y) { return line_between(box.min.x + 6, box.max.x - 4, y); };
+  const ImU32 soft = canvas.colours().tones_soft[static_cast<std::size_t>(hop.tone)];
+  canvas.box(box, passes ? diagram::Paint{0, canvas.colours().faint, 1} : diagram::Paint{soft, ink, 2});
+  canvas.name_in(line(hop.name.empty() ? middle : middle - 8), hop.kind, {ink, 12});
+  canvas.name_in(line(middle + 8), hop.name, {0, 12, true});
   const char* const icon = hop.tone == Tone::bad ? ICON_X
                            : !passes             ? ICON_CIRCLE_HELP
                            : is_last             ? ICON_CHECK
                                                  : ICON_CHEVRON_RIGHT;
-  draw_icon(out, context.fonts().icon16, {box.max.x + kHopGap / 2, middle}, context.ui.theme.tone(hop.tone), icon);
+  canvas.icon({box.max.x + kHopGap / 2, middle}, 16, canvas.tone(hop.tone), icon);
 }
 
 }  // namespace
@@ -108,26 +106,26 @@ void AwsView::draw_row(const PanelContext& context, std::size_t item) {
     takes_keyboard_ = is_narrow_;
   }
 
-  ImDrawList& out = *ImGui::GetWindowDrawList();
+  diagram::Meaning meaning;
+  diagram::Canvas canvas(*ImGui::GetWindowDrawList(), context.ui.theme, {{at.x, at.y}, {row.max.x, row.max.y}},
+                         meaning);
   const Fonts& fonts = context.fonts();
   const Palette& colours = context.colours();
   if (folds)
-    draw_icon(out, fonts.icon16, {x + 9, middle}, colours.muted,
-              tree_.is_folded(item) ? ICON_CHEVRON_RIGHT : ICON_CHEVRON_DOWN);
-  draw_icon(out, fonts.icon16, {x + 28, middle}, colours.muted, kIcons[static_cast<std::size_t>(shown.kind)]);
+    canvas.icon({x + 9, middle}, 16, colours.muted, tree_.is_folded(item) ? ICON_CHEVRON_RIGHT : ICON_CHEVRON_DOWN);
+  canvas.icon({x + 28, middle}, 16, colours.muted, kIcons[static_cast<std::size_t>(shown.kind)]);
   const aws_view::Mark impact = tree_.impact_of(item);
   const aws_view::Mark state = tree_.state_of(moment_, item);
   float right = row.max.x - 4;
   if (shown.scope && !(is_narrow_ && !impact.text.empty() && !state.text.empty()))
-    right = draw_mark(context, {std::string(aws::name_of(*shown.scope))}, nullptr, {right, middle});
-  right = draw_mark(context, state, ICON_POWER_OFF, {right, middle});
-  right = draw_mark(context, impact, impact.tone == Tone::bad ? ICON_FLAME : ICON_TARGET, {right, middle});
+    right = paint_mark(canvas, {std::string(aws::name_of(*shown.scope))}, nullptr, {right, middle});
+  right = paint_mark(canvas, state, ICON_POWER_OFF, {right, middle});
+  right = paint_mark(canvas, impact, impact.tone == Tone::bad ? ICON_FLAME : ICON_TARGET, {right, middle});
   const float left = x + 42;
-  draw_text_cut(out, fonts.regular14, {left, middle - 9}, right - left, colours.text, shown.name);
-  const float after = left + text_width(fonts.regular14, shown.name) + 8;
-  if (right - after > 32)
-    draw_text_cut(out, fonts.regular12, {after, middle - 7}, right - after, colours.muted,
-                  shown.detail.empty() ? shown.title : shown.title + ", " + shown.detail);
+  canvas.name_in(line_between(left, right, middle), shown.name);
+  if (const float after = left + canvas.width_of(shown.name, {}) + 8; right - after > 32)
+    canvas.name_in(line_between(after, right, middle),
+                   shown.detail.empty() ? shown.title : shown.title + ", " + shown.detail, {colours.muted, 12});
   if (!begin_tooltip(context.ui)) return;
   paragraph(context.ui, fonts.regular14, colours.text, tree_.sentence_of(moment_, item));
   if (tree_.selected()) paragraph(context.ui, fonts.regular14, colours.muted, tree_.radius().impacts[item].reason);
@@ -167,8 +165,8 @@ void AwsView::draw_hops(const PanelContext& context, const char* id, const char*
   paragraph(context.ui, context.fonts().semibold12, context.colours().muted, title);
   const ImVec2 origin = ImGui::GetCursorScreenPos();
   const float room = ImGui::GetContentRegionAvail().x;
-  std::vector<Rect> boxes;
-  ImVec2 at{origin.x + 6, origin.y + 2 * kBandHeight};
+  std::vector<Box> boxes;
+  Point at{origin.x + 6, origin.y + 2 * kBandHeight};
   for (const ShownHop& hop : hops) {
     const float text =
         std::max(text_width(context.fonts().regular12, hop.kind), text_width(context.fonts().semibold12, hop.name));
@@ -178,14 +176,17 @@ void AwsView::draw_hops(const PanelContext& context, const char* id, const char*
     boxes.push_back({at, {at.x + width, at.y + kHopHeight}});
     at.x += width + kHopGap;
   }
-  draw_bands(context, hops, boxes, false);
-  draw_bands(context, hops, boxes, true);
+  diagram::Meaning meaning;
+  const Box all{{origin.x, origin.y}, {origin.x + room, at.y + kHopHeight + 6}};
+  diagram::Canvas canvas(*ImGui::GetWindowDrawList(), context.ui.theme, all, meaning);
+  for (const bool of_subnets : {false, true}) paint_bands(canvas, hops, boxes, of_subnets);
   const ShownHop* opened = nullptr;
   for (std::size_t i = 0; i < hops.size(); ++i) {
     const std::string name = fmt::format("aws.{}.{}", id, i);
-    if (mesh_view::offer_box(context, name, boxes[i], name == open_hop_)) open_hop_ = name == open_hop_ ? "" : name;
+    if (mesh_view::offer_box(context, name, rect_of(boxes[i]), name == open_hop_))
+      open_hop_ = name == open_hop_ ? "" : name;
     tooltip(context.ui, hops[i].text);
-    draw_hop(context, hops[i], boxes[i], i + 1 == hops.size());
+    paint_hop(canvas, hops[i], boxes[i], i + 1 == hops.size());
     if (name == open_hop_) opened = &hops[i];
   }
   ImGui::SetCursorScreenPos({origin.x, at.y + kHopHeight});

@@ -118,12 +118,12 @@ class PartsCanvas final : public PartsPicture {
   std::size_t frame_after(std::size_t box, Point by) const;
   bool is_dragged(std::size_t box) const;
   void ask_to_move_frame(const PanelContext& context) const;
-  void paint_frames(const PanelContext& context) const;
+  void paint_frames(const PanelContext& context, diagram::Canvas& canvas) const;
   void paint_frame_titles(const PanelContext& context, diagram::Canvas& canvas) const;
   void draw_frame_buttons(const PanelContext& context, const Box& pane) const;
   // parts_requests.cpp
   bool is_lit(std::size_t line) const;
-  void dim_unused_boxes(const PanelContext& context) const;
+  void dim_unused_boxes(diagram::Canvas& canvas) const;
   void draw_requests(const PanelContext& context, const Box& pane);
   // parts_chain.cpp
   std::size_t line_between(NodeId a, NodeId b) const;

@@ -81,9 +81,8 @@ void PartsCanvas::ask_to_move_frame(const PanelContext& context) const {
   if (move.part != kNone) context.ask(std::move(move));
 }
 
-void PartsCanvas::paint_frames(const PanelContext& context) const {
+void PartsCanvas::paint_frames(const PanelContext& context, diagram::Canvas& canvas) const {
   constexpr float kCorner = 12;
-  ImDrawList& out = *ImGui::GetWindowDrawList();
   const Palette& p = context.colours();
   const std::size_t marked = bare_ || !drawing_.on()           ? kNone
                              : drag_ == Drag::move && dragged_ ? frame_after(pressed_, moved_by_)
@@ -93,13 +92,9 @@ void PartsCanvas::paint_frames(const PanelContext& context) const {
     const Placement& frame = graph_.frames[i];
     const auto [min, max] = frame_on_screen(i);
     const std::string down = frame_outage_words(context.world(), frame);
-    const ImU32 bad = context.ui.theme.tone(Tone::bad);
-    if (parent_of(frame).is_nowhere()) out.AddRectFilled(px(min), px(max), p.surface, kCorner);
-    out.AddRect(px(min), px(max),
-                i == marked    ? p.accent
-                : down.empty() ? p.hairline
-                               : bad,
-                kCorner, 0, i == marked ? 2 : 1.5f);
+    const ImU32 outline = down.empty() ? p.hairline : canvas.tone(Tone::bad);
+    canvas.box({min, max}, {parent_of(frame).is_nowhere() ? p.surface : 0, i == marked ? p.accent : outline,
+                            i == marked ? 2 : 1.5f, false, kCorner});
     const std::string words = frame_words(frame) + down;
     context.ui.log.add("frame." + (frame.is_region() || frame.region.empty() ? "" : frame.region + '.') + words,
                        px(min), px(max));

@@ -124,11 +124,11 @@ void PartsCanvas::take_drop(const PanelContext& context, const Box& pane) {
   const Point at = point(ImGui::GetIO().MousePos);
   if (ImGui::IsMouseDown(ImGuiMouseButton_Left)) {
     const Point half = kPartSize * (camera_.zoom() / 2);
-    ImDrawList& out = *ImGui::GetForegroundDrawList();
-    out.AddRectFilled(px(at - half), px(at + half), context.colours().accent_soft, 8);
-    out.AddRect(px(at - half), px(at + half), context.colours().accent, 8, 0, 2);
-    return draw_text(out, context.fonts().semibold14, px(at - half + Point{10, 8}), context.colours().text,
-                     drawing_.dragged->second);
+    diagram::Meaning meaning;
+    diagram::Canvas canvas(*ImGui::GetForegroundDrawList(), context.ui.theme, {at - half, at + half}, meaning);
+    canvas.box(canvas.room(), {context.colours().accent_soft, context.colours().accent, 2, false, 8});
+    canvas.text(at - half + Point{10, 16}, drawing_.dragged->second, {.bold = true});
+    return;
   }
   request::Draw add = std::exchange(drawing_.dragged, std::nullopt)->first;
   if (!pane.contains(at)) return;

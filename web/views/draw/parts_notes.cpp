@@ -26,7 +26,6 @@ void PartsCanvas::ask_to_move_note(const PanelContext& context, std::size_t note
 /// In the largest font that fits. If none does, the end is cut off, and pointing at the note shows all of it.
 void PartsCanvas::paint_notes(const PanelContext& context, diagram::Canvas& canvas) const {
   const Palette& p = context.colours();
-  const Fonts& fonts = context.fonts();
   for (std::size_t i = 0; i < notes_.size(); ++i) {
     const std::string& text = graph_.notes[i].text;
     const Box box = note_on_screen(i);
@@ -37,29 +36,26 @@ void PartsCanvas::paint_notes(const PanelContext& context, diagram::Canvas& canv
                      .corner = 3});
     context.ui.log.add(fmt::format("note.{}.{}", i, text), px(box.min), px(box.max));
     const Box inside{box.min + Point{9, 4} * camera_.zoom(), box.max - Point{9, 4} * camera_.zoom()};
-    ImFont* font = nullptr;
+    diagram::Type type;
     std::vector<std::string_view> lines;
     float pitch = 0;
-    for (const auto& [each, height] :
-         {std::pair(fonts.regular17, 23.0f), {fonts.regular14, 19.0f}, {fonts.regular12, 15.0f}}) {
-      if (each == fonts.regular17 && camera_.zoom() < 1.25f) continue;
-      font = each;
+    for (const auto& [size, height] : {std::pair(17, 23.0f), {14, 19.0f}, {12, 15.0f}}) {
+      if (size == 17 && camera_.zoom() < 1.25f) continue;
+      type.size = size;
       pitch = height;
-      lines = wrapped_lines(font, inside.size().x, text);
+      lines = canvas.lines_of(text, inside.size().x, type);
       if (pitch * static_cast<float>(lines.size()) <= inside.size().y) break;
     }
     const std::size_t shown =
         std::min(lines.size(), std::max<std::size_t>(1, static_cast<std::size_t>(inside.size().y / pitch)));
-    if (shown < lines.size()) {
-      lines[shown - 1] = std::string_view(text).substr(static_cast<std::size_t>(lines[shown - 1].data() - text.data()));
-      lines[shown - 1] = lines[shown - 1].substr(0, lines[shown - 1].find('\n'));
-      canvas.explain(box, text);
-    }
+    if (shown < lines.size()) canvas.explain(box, text);
     const float top = inside.centre().y - pitch * static_cast<float>(shown) / 2;
-    for (std::size_t line = 0; line < shown; ++line)
-      draw_text_cut(*ImGui::GetWindowDrawList(), font,
-                    {inside.min.x, std::round(top + pitch * static_cast<float>(line))}, inside.size().x + 1, p.text,
-                    lines[line]);
+    for (std::size_t line = 0; line < std::min(shown, lines.size()); ++line) {
+      const float y = top + pitch * static_cast<float>(line);
+      const bool is_cut = line + 1 == shown && shown < lines.size();
+      canvas.name_in({{inside.min.x, y}, {inside.max.x + 1, y + pitch}}, std::string(lines[line]) + (is_cut ? "…" : ""),
+                     type);
+    }
   }
 }
 

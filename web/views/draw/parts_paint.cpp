@@ -47,7 +47,7 @@ void PartsCanvas::paint_bottleneck(const PanelContext& context, diagram::Canvas&
 void PartsCanvas::paint(const PanelContext& context, const ChainMark* chain, const Box& pane) {
   diagram::Meaning meaning;
   diagram::Canvas canvas(*ImGui::GetWindowDrawList(), context.ui.theme, pane, meaning);
-  paint_frames(context);
+  paint_frames(context, canvas);
   if (graph_.boxes.empty()) {
     paint_frame_titles(context, canvas);
     canvas.text(camera_.to_screen({}),
@@ -62,7 +62,7 @@ void PartsCanvas::paint(const PanelContext& context, const ChainMark* chain, con
   for (const diagram::Meaning::Mark& title : meaning.texts) taken_.push_back(title.box);
   for (std::size_t i = 0; i < graph_.boxes.size(); ++i) paint_box(context, canvas, i);
   paint_assumed(context, canvas);
-  dim_unused_boxes(context);
+  dim_unused_boxes(canvas);
   if (chain) paint_chain(context, canvas, *chain, taken_);
   for (const Box& box : taken_) canvas.reserve(box);
   // What matters most gets its place first.

@@ -32,15 +32,13 @@ bool PartsCanvas::is_lit(std::size_t line) const {
   return std::any_of(drawing_.way().hops.begin(), drawing_.way().hops.end(), is_it);
 }
 
-void PartsCanvas::dim_unused_boxes(const PanelContext& context) const {
+void PartsCanvas::dim_unused_boxes(diagram::Canvas& canvas) const {
   if (!drawing_.on() || !drawing_.request()) return;
-  const ImU32 veil = (context.colours().background & ~IM_COL32_A_MASK) | IM_COL32(0, 0, 0, 130);
   const auto& hops = drawing_.way().hops;
   for (std::size_t i = 0; i < graph_.boxes.size(); ++i)
     if (const std::size_t part = graph_.boxes[i].part; std::none_of(
             hops.begin(), hops.end(), [&](const auto& hop) { return hop.first == part || hop.second == part; }))
-      ImGui::GetWindowDrawList()->AddRectFilled(px(on_screen_[i].grown(1).min), px(on_screen_[i].grown(1).max), veil,
-                                                8);
+      canvas.box(on_screen_[i].grown(1), {.fill = faded(canvas.colours().background, 0.5f), .corner = 8});
 }
 
 /// Along the lower edge. A phone has no room for them, and lists them in its panel.
@@ -57,10 +55,12 @@ void PartsCanvas::draw_requests(const PanelContext& context, const Box& pane) {
                                 .tip = tr("The size and the skew of the data that users ask for"),
                                 .kind = ButtonKind::quiet}))
     context.selection.node(clients->nodes.front());
-  ImFont* font = context.fonts().regular12;
-  const std::string window = trf("Boxes and lines show the last {} s", kRecentWindow / 1s);
-  if (const ImVec2 end = ImGui::GetItemRectMax(); end.x + text_width(font, window) + 24 < pane.max.x)
-    draw_text_right(*ImGui::GetWindowDrawList(), font, {pane.max.x - 12, end.y - 22}, context.colours().muted, window);
+  diagram::Meaning meaning;
+  diagram::Canvas canvas(*ImGui::GetWindowDrawList(), context.ui.theme, pane, meaning);
+  const Point end = point(ImGui::GetItemRectMax());
+  canvas.text_in({end + Point{12, -28}, {pane.max.x - 12, end.y}},
+                 trf("Boxes and lines show the last {} s", kRecentWindow / 1s),
+                 {context.colours().muted, 12, false, diagram::Type::Align::right});
   requests_height_ = ImGui::GetItemRectMax().y - top + 6;
   taken_.push_back({{pane.min.x, top}, pane.max});
 }
