@@ -30,7 +30,6 @@ class AnswerRings {
   const Answers& of(NodeId node) const { return answers_[index_of(node)]; }
   /// Its latest requests have all failed, and not long ago.
   bool is_failing(NodeId node) const { return index_of(node) < failing_.size() && failing_[index_of(node)]; }
-  void clear() { *this = AnswerRings(); }
 
  private:
   std::vector<Answers> answers_;

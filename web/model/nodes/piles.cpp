@@ -105,8 +105,6 @@ void Piles::add(const HeldRequest& held, NodeId holder) {
   }
   Pile& pile = piles_[index_of(holder)];
   ++(want == Want::first ? pile.first : want == Want::again ? pile.again : pile.left);
-  pile.at_work += held.begun;
-  pile.at_work_for_none += held.begun && want == Want::left;
 }
 
 /// Adds the requests that no server holds: they are queued for a server, or stuck at their caller.

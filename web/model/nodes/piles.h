@@ -22,11 +22,7 @@ struct Pile {
   std::uint64_t first = 0;  ///< includes what by design has no waiting caller, such as a queue's messages
   std::uint64_t again = 0;
   std::uint64_t left = 0;
-  std::uint32_t at_work = 0;           ///< how many of all these are being handled
-  std::uint32_t at_work_for_none = 0;  ///< how many of those being handled were given up
   std::uint64_t size() const { return first + again + left; }
-  /// Most of the node's work is wasted.
-  bool toils_in_vain() const { return at_work_for_none * 2 > at_work; }
   bool operator==(const Pile&) const = default;
 };
 /// "120 requests are here, 30 retried, 80 abandoned by their callers"; empty when there is none.
@@ -42,7 +38,6 @@ class Piles {
   void follow(const World& world);
   const Pile& of(NodeId node) const { return piles_[index_of(node)]; }
   Want want_of(const Packet& packet) const;
-  void clear() { *this = Piles(); }
 
  private:
   struct Collector;

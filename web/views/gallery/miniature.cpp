@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "web/views/scene/paint/annotations.h"
+#include "web/views/scene/paint/network_diagram.h"
 
 namespace netsplit {
 namespace {
@@ -48,31 +48,6 @@ Time seen_at(const std::vector<ScriptedCommand>& script, const ScriptedCommand& 
   return end == script.end() ? fault.at : end->at;
 }
 
-/// The parts of a picture, kept together because they refer to one another.
-struct MiniatureParts {
-  MiniatureParts(const StageContext& c, const Layout& layout, const Standings& standings, const Traffic& traffic,
-                 const Pick& hovered, const UsedLinks& used, const Box& pane)
-      : context(c),
-        camera(fitted(pane, layout)),
-        frame(compose(context, layout, camera, used, load)),
-        picture{context, layout, camera, frame, standings, traffic, load, follow, hovered, pane, {}} {}
-  MiniatureParts(const MiniatureParts&) = delete;
-  MiniatureParts& operator=(const MiniatureParts&) = delete;
-
-  static Camera fitted(const Box& pane, const Layout& layout) {
-    Camera camera;
-    camera.set_pane(pane, layout.box);
-    return camera;
-  }
-
-  StageContext context;
-  Camera camera;
-  LinkLoad load;  ///< empty: a miniature shows only moving messages
-  Follow follow;
-  Frame frame;
-  Picture picture;
-};
-
 }  // namespace
 
 std::optional<Time> first_fault(const Scenario& scenario) {
@@ -87,7 +62,9 @@ std::optional<Time> first_fault(const Scenario& scenario) {
 Miniature::Miniature(std::shared_ptr<const Scenario> scenario)
     : scenario_(std::move(scenario)),
       timeline_(scenario_->spec, small_limits(*scenario_)),
+      network_(std::make_unique<NetworkDiagram>()),
       target_(first_fault(*scenario_)) {
+  network_->is_miniature = true;
   lay_out();
   // A little later, so that the picture shows messages in flight being lost.
   if (target_) *target_ += std::clamp(typical(scenario_->spec.network.fallback.latency), us(10), ms(10));
@@ -96,9 +73,9 @@ Miniature::Miniature(std::shared_ptr<const Scenario> scenario)
 Miniature::~Miniature() = default;
 
 void Miniature::gather() {
-  used_.follow(timeline_.recorder(), timeline_.world().nodes());
+  network_->used.follow(timeline_.recorder(), timeline_.world().nodes());
   index_.follow(timeline_);
-  standings_.follow(timeline_);
+  network_->standings.follow(timeline_);
   lay_out();
 }
 
@@ -107,14 +84,14 @@ void Miniature::lay_out() {
   std::size_t there = 0;
   for (std::size_t i = 0; i < world.nodes(); ++i) there += world.state(node_id(i)) != HostState::absent;
   if (std::exchange(nodes_, there) == there) return;
-  layout_ = compacted(lay_out_system(world, *scenario_, kAspect), kShare);
+  network_->layout = compacted(lay_out_system(world, *scenario_, kAspect), kShare);
 }
 
 bool Miniature::is_telling() const {
   if (timeline_.world().packets_in_flight() < kEnoughInFlight) return false;
   if (target_) return true;
   for (std::size_t i = 0; i < timeline_.world().nodes(); ++i)
-    if (standings_.of(node_id(i)).tone == Tone::good) return true;
+    if (network_->standings.of(node_id(i)).tone == Tone::good) return true;
   return false;
 }
 
@@ -147,46 +124,32 @@ void Miniature::play(double seconds) {
   gather();
 }
 
+void Miniature::paint(const Ui& ui, Painter& painter, diagram::Canvas& canvas) {
+  const StageContext context{.timeline = timeline_,
+                             .scenario = *scenario_,
+                             .selection = selection_,
+                             .ui = ui,
+                             .index = index_,
+                             .reduced_motion = !played_};
+  const LivePicture none;
+  network_->read(context, painter);
+  network_->camera.set_pane(canvas.room(), network_->layout.box);
+  network_->place(none);
+  network_->paint({*scenario_, timeline_, none, now()}, canvas);
+}
+
 void paint_miniatures(std::span<PlacedMiniature> placed, const Ui& ui, Painter& painter, ImDrawList& list,
                       FaultGuard& faults) {
-  painter.strokes.clear();
-  painter.lines.clear();
-  painter.packets.clear();
-  painter.nodes.clear();
-  diagram::Meaning unused;
-  diagram::Canvas canvas(list, ui.theme, {}, unused);
-  std::vector<std::unique_ptr<MiniatureParts>> drawn(placed.size());
-  const auto draw_each = [&](const auto& draw) {
-    for (std::size_t i = 0; i < placed.size(); ++i) {
-      const int clips = list._ClipRectStack.Size;
-      if (placed[i].fault.empty()) placed[i].fault = faults.attempt(placed[i].part, [&] { draw(i); }).value_or("");
-      while (list._ClipRectStack.Size > clips) list.PopClipRect();
-    }
-  };
-  draw_each([&](std::size_t i) {
-    Miniature& mini = *placed[i].picture;
-    mini.traffic_.follow(mini.timeline_);
-    const StageContext context{.timeline = mini.timeline_,
-                               .scenario = *mini.scenario_,
-                               .selection = mini.selection_,
-                               .ui = ui,
-                               .index = mini.index_,
-                               .reduced_motion = !mini.played_,
-                               .embed = true,
-                               .bare = true};
-    drawn[i] = std::make_unique<MiniatureParts>(context, mini.layout_, mini.standings_, mini.traffic_, mini.hovered_,
-                                                mini.used_, placed[i].pane.grown(-kMargin));
-    paint_areas(drawn[i]->picture, canvas);
-    paint_area_names(drawn[i]->picture, canvas);
-    add_marks(drawn[i]->picture, painter);
-  });
-  canvas.marks(painter);
-  draw_each([&](std::size_t i) {
-    // A cut's line is unbounded, so clip it to the picture.
-    canvas.clip(placed[i].pane);
-    paint_details(drawn[i]->picture, canvas);
-    paint_cuts(drawn[i]->picture, canvas);
-  });
+  remove_marks(painter);
+  for (PlacedMiniature& one : placed) {
+    if (!one.fault.empty()) continue;
+    diagram::Meaning unused;
+    diagram::Canvas canvas(list, ui.theme, one.pane.grown(-kMargin), unused);
+    // The painter has the marks of all of them, and a cut's line is unbounded.
+    canvas.clip(one.pane);
+    one.fault = faults.attempt(one.part, [&] { one.picture->paint(ui, painter, canvas); }).value_or("");
+    canvas.unclip();
+  }
 }
 
 }  // namespace netsplit

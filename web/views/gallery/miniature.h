@@ -4,12 +4,11 @@
 #include <string>
 
 #include "web/base/fault_guard.h"
-#include "web/model/nodes/traffic.h"
-#include "web/views/scene/paint/frame.h"
 #include "web/views/scene/paint/paint.h"
 
 namespace netsplit {
 
+class NetworkDiagram;
 struct PlacedMiniature;
 
 /// A small picture of the nodes of a scenario that has no diagram, without names. It shows the moment after the first fault, or the moment when
@@ -36,17 +35,14 @@ class Miniature {
   void gather();
   void lay_out();
   bool is_telling() const;
+  void paint(const Ui& ui, Painter& painter, diagram::Canvas& canvas);
 
   std::shared_ptr<const Scenario> scenario_;
   Timeline timeline_;
-  Layout layout_;
+  std::unique_ptr<NetworkDiagram> network_;
   std::optional<std::size_t> nodes_;  ///< how many existed when it was laid out
   RunIndex index_;
-  UsedLinks used_;
-  Standings standings_;
-  Traffic traffic_;
   Selection selection_;
-  Pick hovered_;
   std::optional<Time> target_;  ///< without one, it waits for a leader and messages in flight
   bool played_ = false;
   bool ready_ = false;
@@ -58,7 +54,7 @@ struct PlacedMiniature {
   std::string part;   ///< its name in FaultGuard
   std::string fault;  ///< why drawing it failed, if it did; it must not be drawn again then
 };
-/// Draws all of them, each in its pane, with one pass of the painter. They and the painter must live until it is rendered.
+/// Draws all of them, each in its pane. The painter must live until it is rendered.
 void paint_miniatures(std::span<PlacedMiniature> placed, const Ui& ui, Painter& painter, ImDrawList& list,
                       FaultGuard& faults);
 

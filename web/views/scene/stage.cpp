@@ -5,10 +5,8 @@
 #include <utility>
 
 #include "imgui_internal.h"
-#include "web/base/words.h"
 #include "web/model/nodes/node_actions.h"
 #include "web/views/scene/lesson/picture_layout.h"
-#include "web/views/scene/paint/annotations.h"
 #include "web/views/scene/paint/fitted_layout.h"
 #include "web/views/scene/paint/tips.h"
 #include "web/views/scene/stage_scene.h"
@@ -56,17 +54,11 @@ void Stage::Scene::refresh(const StageContext& context) {
   const bool another = fingerprint_now != fingerprint;
   if (another) {
     fingerprint = fingerprint_now;
-    if (!looks_there) camera.fit();
+    const Camera linked = network.camera;
+    network = NetworkDiagram();
+    if (looks_there) network.camera = linked;
     gestures = Gestures();
     menus = Menus();
-    standings.clear();
-    captions = Captions();
-    traffic = Traffic();
-    used = UsedLinks();
-    load = LinkLoad();
-    follow.end();
-    hovered = Pick();
-    legend = LegendMemory();
   }
   looks_there = false;
   const std::uint64_t presence_now = presence_of(world);
@@ -74,24 +66,13 @@ void Stage::Scene::refresh(const StageContext& context) {
   planned_for = room_now;
   presence = presence_now;
   if (stale) plan_layout(context);
-  standings.follow(context.timeline);
-  captions.follow(world, standings);
-  traffic.follow(context.timeline, context.index.edition());
-  follow.step(context.timeline, context.index.edition(), context.selection);
-  used.follow(context.timeline.recorder(), world.nodes());
-  load.follow(context.timeline, load_window(context.scenario), context.index.edition());
-  const Duration played{static_cast<std::int64_t>(LegendMemory::kSeconds * context.scenario.view.speed * 1e9)};
-  // A picture that stands still cannot flicker, so its legend needs no memory.
-  if (context.paused)
-    legend = LegendMemory();
-  else
-    legend.follow(world.now(), std::max(played, load_window(context.scenario)), context.real_seconds);
+  network.read(context, painter);
   const float margin = context.embed || pane.size().x < 420 ? 6.0f : 24.0f;
   clear = pane;
-  clear.max.y -=
-      follow.on() && !context.bare ? follow_height(context, pane.size().x) : legend_height(context, pane.size().x);
+  clear.max.y -= network.follow.on() && !context.bare ? follow_height(context, pane.size().x)
+                                                      : legend_height(context, pane.size().x);
   place_tools(context, margin);
-  camera.set_pane(overlay.picture, layout.box);
+  network.camera.set_pane(overlay.picture, network.layout.box);
 }
 
 void Stage::Scene::plan_layout(const StageContext& context) {
@@ -101,23 +82,18 @@ void Stage::Scene::plan_layout(const StageContext& context) {
     return picture->shows(host.name) && world.state(world.find(host.name)) != HostState::absent;
   };
   if (picture && std::none_of(world.hosts().begin(), world.hosts().end(), is_shown)) picture = nullptr;
-  layout = plan = has_own_layout(picture) ? lay_out_picture(*picture, world, planned_for)
-                                          : lay_out_to_fit(world, context.scenario, planned_for, picture);
-  frame = Frame();
-}
-
-void Stage::Scene::make_frame(const StageContext& context) {
-  frame = compose(context, layout, camera, used, load, std::move(frame));
-  if (context.picture) leave_out_hidden(*context.picture, lesson, frame);
+  network.layout = plan = has_own_layout(picture) ? lay_out_picture(*picture, world, planned_for)
+                                                  : lay_out_to_fit(world, context.scenario, planned_for, picture);
+  network.frame = Frame();
 }
 
 void Stage::Scene::point_at(const StageContext& context, bool inside) {
-  const Pick before = hovered;
+  const Pick before = network.hovered;
   const bool busy = gestures.dragging() || menus.is_open();
-  hovered = inside && !busy ? pick(frame, point(ImGui::GetIO().MousePos), gestures.slack()) : Pick();
-  hover_changed = !(hovered == before);
+  network.hovered = inside && !busy ? pick(network.frame, point(ImGui::GetIO().MousePos), gestures.slack()) : Pick();
+  hover_changed = !(network.hovered == before);
   if (hover_changed) hovered_since = context.real_seconds;
-  if (hovered.kind != Pick::Kind::nothing && !gestures.cutting()) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
+  if (network.hovered.kind != Pick::Kind::nothing && !gestures.cutting()) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
 }
 
 void Stage::Scene::act_on(const StageContext& context, const Gestures::Action& action, std::vector<Command>& commands) {
@@ -135,12 +111,12 @@ void Stage::Scene::act_on(const StageContext& context, const Gestures::Action& a
       if (action.on.kind == Pick::Kind::node) context.selection.node(action.on.node);
       if (action.on.kind != Pick::Kind::nothing) menus.open(action.on);
       break;
-    case Kind::fit: camera.fit(); break;
+    case Kind::fit: network.camera.fit(); break;
     case Kind::cut: {
       command::Cut cut{fresh_cut_name(context.timeline.world()), {}, {}, false};
-      for (std::size_t i = 0; i < frame.stations.size(); ++i)
-        if (frame.stations[i].seen())
-          (is_left_of(action.stroke, frame.stations[i].centre) ? cut.from : cut.to).push_back(node_id(i));
+      for (std::size_t i = 0; i < network.frame.stations.size(); ++i)
+        if (network.frame.stations[i].seen())
+          (is_left_of(action.stroke, network.frame.stations[i].centre) ? cut.from : cut.to).push_back(node_id(i));
       if (!cut.from.empty() && !cut.to.empty()) commands.push_back(std::move(cut));
       break;
     }
@@ -151,46 +127,29 @@ void Stage::Scene::act_on(const StageContext& context, const Gestures::Action& a
 void Stage::Scene::go_along(const StageContext& context) {
   const Time now = context.timeline.world().now();
   const bool moves = std::exchange(followed_to, now) != now;
-  const auto at = followed_at(frame, context.timeline, follow);
-  if (!at || !moves || camera.fitted() || gestures.dragging()) return;
+  const auto at = followed_at(network.frame, context.timeline, network.follow);
+  if (!at || !moves || network.camera.fitted() || gestures.dragging()) return;
   const Box room = overlay.picture.grown(-0.2f * std::min(overlay.picture.size().x, overlay.picture.size().y));
   const Point wish{std::clamp(at->x, room.min.x, room.max.x), std::clamp(at->y, room.min.y, room.max.y)};
   if (wish == *at) return;
-  camera.pan(wish - *at);
-  make_frame(context);
+  network.camera.pan(wish - *at);
+  network.place(lesson);
 }
 
 void Stage::Scene::paint(const StageContext& context) {
-  network = {};
-  diagram::Canvas canvas(*ImGui::GetWindowDrawList(), context.ui.theme, pane, network);
-  const Picture picture{context, layout,  camera, frame,   standings, traffic,   load,
-                        follow,  hovered, pane,   buttons, &legend,   &captions, context.picture ? &lesson : nullptr};
-  paint_areas(picture, canvas);
-  fill_painter(picture, painter);
-  canvas.marks(painter);
-  paint_details(picture, canvas);
+  meaning = {};
+  remove_marks(painter);
+  diagram::Canvas canvas(*ImGui::GetWindowDrawList(), context.ui.theme, pane, meaning);
+  network.paint({context.scenario, context.timeline, lesson, context.timeline.world().now()}, canvas);
+  taken = network.taken;
+  const Picture picture = network.picture(lesson, pane);
   paint_walk(picture, walk, canvas);
-  paint_follow(picture, canvas);
-  paint_cuts(picture, canvas);
-  paint_area_names(picture, canvas);
-  if (context.chain) paint_chain_frames(picture, canvas);
-  taken = paint_names(picture, painter, canvas);
-  if (context.chain) paint_chain_tags(picture, canvas, taken);
-  if (context.picture) paint_annotations(picture, taken, canvas);
-  paint_reasons(picture, taken, canvas);
-  const bool telling = follow.on() && !context.bare;
-  if (telling)
-    end_follow = paint_story(picture, canvas);
-  else
-    paint_legend(picture, canvas);
   if (gestures.stroke()) paint_stroke(picture, *gestures.stroke(), canvas);
-  if (frame.stations.empty())
-    canvas.text_in(pane, tr("This scenario has no nodes yet."),
-                   {picture.colours().muted, 14, false, diagram::Type::Align::centre});
-  const bool at_rest = hovered.kind == Pick::Kind::packet || context.real_seconds - hovered_since > kTipDelay;
-  waits_for_tip = hovered.kind != Pick::Kind::nothing && !at_rest;
+  const bool at_rest = network.hovered.kind == Pick::Kind::packet || context.real_seconds - hovered_since > kTipDelay;
+  waits_for_tip = network.hovered.kind != Pick::Kind::nothing && !at_rest;
   // The selected node needs no tooltip, because the inspector shows more.
-  const bool told = hovered.kind == Pick::Kind::node && context.selection.is_node(hovered.node) && !context.embed;
+  const bool told =
+      network.hovered.kind == Pick::Kind::node && context.selection.is_node(network.hovered.node) && !context.embed;
   if (at_rest && !told && !gestures.touching()) paint_tip(picture);
 }
 
@@ -209,7 +168,7 @@ void Stage::draw(const StageContext& context, ImVec2 min, ImVec2 max, std::vecto
   s.draw_strip(context);
   max = px(s.pane.max);
   s.refresh(context);
-  if (context.read_only) s.camera.fit();
+  if (context.read_only) s.network.camera.fit();
   ImGui::PushClipRect(min, max, true);
   ImGui::PushItemFlag(ImGuiItemFlags_Disabled, context.read_only);
   ImGui::SetCursorScreenPos(min);
@@ -221,20 +180,20 @@ void Stage::draw(const StageContext& context, ImVec2 min, ImVec2 max, std::vecto
       ImGuiButtonFlags_MouseButtonLeft | ImGuiButtonFlags_MouseButtonRight | ImGuiButtonFlags_MouseButtonMiddle);
   ImGui::PopItemFlag();
   const bool inside = ImGui::IsItemHovered();
-  s.gestures.move_camera(s.camera, inside, ImGui::IsItemActive());
-  s.make_frame(context);
+  s.gestures.move_camera(s.network.camera, inside, ImGui::IsItemActive());
+  s.network.place(s.lesson);
   s.go_along(context);
   s.point_at(context, inside);
-  const Gestures::Action action = s.gestures.read(s.frame, inside, context.real_seconds);
+  const Gestures::Action action = s.gestures.read(s.network.frame, inside, context.real_seconds);
   s.act_on(context, action, commands);
-  if (const auto node = context.read_only ? std::nullopt : s.walk.step(context, s.frame))
+  if (const auto node = context.read_only ? std::nullopt : s.walk.step(context, s.network.frame))
     s.menus.open({Pick::Kind::node, *node, kNobody, kNoRecord});
   s.place_buttons(context);
   s.paint(context);
   for (const auto& mark : s.side.meaning().marks) s.taken.push_back(mark.box);
   for (const auto& mark : s.strip.meaning().marks) s.taken.push_back(mark.box);
   s.draw_buttons(context, commands);
-  s.menus.draw(context, s.load, commands);
+  s.menus.draw(context, s.network.load, commands);
   if (const auto message = s.menus.take_followed()) {
     context.selection.record(*message);
     follow(*message);
@@ -248,28 +207,28 @@ bool Stage::animating() const {
   if (!s.side.up_to_date()) return true;
   if (s.board.is_shown()) return !s.board.up_to_date() || !s.lesson.up_to_date() || s.menus.is_moving();
   if (!s.lesson.up_to_date() || !s.strip.up_to_date()) return true;
-  return s.waits_for_tip || s.hover_changed || s.gestures.holding() || s.menus.is_moving() || !s.standings.up_to_date();
+  return s.waits_for_tip || s.hover_changed || s.gestures.holding() || s.menus.is_moving() ||
+         !s.network.standings.up_to_date();
 }
 
-void Stage::follow(RecordId message) { scene_->follow.begin(message); }
-RecordId Stage::followed() const { return scene_->follow.on() ? scene_->follow.message() : kNoRecord; }
+void Stage::follow(RecordId message) { scene_->network.follow.begin(message); }
+RecordId Stage::followed() const { return scene_->network.follow.on() ? scene_->network.follow.message() : kNoRecord; }
 
 void Stage::pinch(const TwoFingers::Move& move) {
   scene_->gestures.cancel();
   if (move.factor == 1 && move.by == Point{}) return;
   if (!scene_->pane.contains(move.where)) return;
-  scene_->camera.zoom_at(move.where, move.factor);
-  scene_->camera.pan(move.by);
+  scene_->network.camera.zoom_at(move.where, move.factor);
+  scene_->network.camera.pan(move.by);
 }
 void Stage::walk() { scene_->board.is_shown() ? scene_->board.walk() : scene_->walk.begin(); }
 
 void Stage::change_setting(NodeId node) { scene_->menus.change_setting(node); }
-void Stage::fit() { scene_->camera.fit(); }
 void Stage::on_context_lost() { scene_->painter.forget(); }
 void Stage::on_context_restored() { on_context_lost(); }
-std::string Stage::view() const { return scene_->camera.text(); }
+std::string Stage::view() const { return scene_->network.camera.text(); }
 void Stage::set_view(std::string_view view) {
-  scene_->camera.set_text(view);
+  scene_->network.camera.set_text(view);
   scene_->looks_there = true;
 }
 
@@ -285,7 +244,7 @@ bool Stage::is_replaying() const {
 bool Stage::shows_diagrams() const { return scene_->board.is_shown(); }
 const DiagramInput& Stage::diagram_input() const { return scene_->diagram_input; }
 
-const diagram::Meaning& Stage::meaning() const { return shows_diagrams() ? scene_->board.meaning() : scene_->network; }
+const diagram::Meaning& Stage::meaning() const { return shows_diagrams() ? scene_->board.meaning() : scene_->meaning; }
 std::span<const Box> Stage::taken() const { return scene_->taken; }
 
 ImVec2 Stage::node_position(NodeId node) const {
@@ -293,7 +252,7 @@ ImVec2 Stage::node_position(NodeId node) const {
     const std::optional<Box> box = scene_->board.box_of(node);
     return box ? px(box->centre()) : ImVec2{-1, -1};
   }
-  const auto& stations = scene_->frame.stations;
+  const auto& stations = scene_->network.frame.stations;
   return index_of(node) < stations.size() ? px(stations[index_of(node)].centre) : ImVec2{-1, -1};
 }
 

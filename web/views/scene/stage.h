@@ -41,7 +41,6 @@ class Stage {
 
   /// Handles a two-finger gesture, which cancels what the first finger had begun.
   void pinch(const TwoFingers::Move& move);
-  void fit();
 
   /// Called when the WebGL context is lost with all its objects, and when it is restored.
   void on_context_lost();

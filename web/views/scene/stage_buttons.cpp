@@ -103,21 +103,21 @@ void Stage::Scene::place_tools(const StageContext& context, float margin) {
   constexpr std::size_t kMostStretched = 60;
   const bool stretches = plan.seen() <= kMostStretched;
   const auto fill = [&](const Box& picture) {
-    if (stretches) layout = stretched(plan, picture.size());
+    if (stretches) network.layout = stretched(plan, picture.size());
     overlay = context.bare ? Overlay{picture, {}, false}
-                           : place_overlay(clear, picture, layout, tools_of(context, pane), tool_size(context),
+                           : place_overlay(clear, picture, network.layout, tools_of(context, pane), tool_size(context),
                                            context.in_lesson && !is_small_stage(pane));
-    if (stretches && overlay.picture.size() != picture.size()) layout = stretched(plan, overlay.picture.size());
+    if (stretches && overlay.picture.size() != picture.size()) network.layout = stretched(plan, overlay.picture.size());
   };
   Box picture = clear.grown(-margin);
   fill(picture);
   if (context.badge.empty()) return;
   const std::vector<Box> places = badge_places(clear, point(badge_size(context.ui, context.badge)));
   Camera fitted;
-  fitted.set_pane(overlay.picture, layout.box);
-  std::vector<Box> around = cells(layout, fitted);
+  fitted.set_pane(overlay.picture, network.layout.box);
+  std::vector<Box> around = cells(network.layout, fitted);
   around.push_back(overlay.tools);
-  std::size_t free = best_free(places, around, layout, fitted);
+  std::size_t free = best_free(places, around, network.layout, fitted);
   if (free == places.size()) {
     picture.min.y = places.front().max.y + 2;
     fill(picture);
@@ -127,16 +127,16 @@ void Stage::Scene::place_tools(const StageContext& context, float margin) {
 }
 
 void Stage::Scene::place_node_button(const StageContext& context, const Station& station) {
-  const auto node = static_cast<std::size_t>(&station - frame.stations.data());
+  const auto node = static_cast<std::size_t>(&station - network.frame.stations.data());
   const float size = context.ui.pressable(26);
-  const std::vector<Box> places = places_around(station, size, layout.name_above[node], clear);
-  std::vector<Box> taken_by_nodes = buttons;
-  for (const Station& s : frame.stations)
+  const std::vector<Box> places = places_around(station, size, network.layout.name_above[node], clear);
+  std::vector<Box> taken_by_nodes = network.buttons;
+  for (const Station& s : network.frame.stations)
     if (s.seen() && &s != &station) taken_by_nodes.push_back(Box{s.centre, s.centre}.grown(s.radius + 2));
   const std::size_t free = first_free(places, taken_by_nodes);
   // In a crowd there is no free place.
-  buttons.push_back(places.empty() ? Box{station.centre, station.centre + Point{size, size}}
-                                   : places[free % places.size()]);
+  network.buttons.push_back(places.empty() ? Box{station.centre, station.centre + Point{size, size}}
+                                           : places[free % places.size()]);
 }
 
 void Stage::Scene::draw_badge(const StageContext& context) const {
@@ -150,26 +150,25 @@ void Stage::Scene::draw_badge(const StageContext& context) const {
 
 /// Places the buttons before the names, because no name may lie under a button.
 void Stage::Scene::place_buttons(const StageContext& context) {
-  buttons = {overlay.tools};
-  if (!context.badge.empty()) buttons.push_back(badge);
-  std::vector<Box> around = buttons;
-  for (const Station& s : frame.stations) around.push_back(Box{s.centre, s.centre}.grown(s.radius + 2));
-  for (const CutView& cut : frame.cuts)
+  network.buttons = {overlay.tools};
+  if (!context.badge.empty()) network.buttons.push_back(badge);
+  std::vector<Box> around = network.buttons;
+  for (const Station& s : network.frame.stations) around.push_back(Box{s.centre, s.centre}.grown(s.radius + 2));
+  for (const CutView& cut : network.frame.cuts)
     for (NodeId n : cut.circled) around[index_of(n) + 1] = around[index_of(n) + 1].grown(14);
-  const Point heal{button_width(context.ui, heal_look(frame.cuts.size(), pane)),
-                   button_height(context.ui, heal_look(frame.cuts.size(), pane))};
+  const Point heal{button_width(context.ui, heal_look(network.frame.cuts.size(), pane)),
+                   button_height(context.ui, heal_look(network.frame.cuts.size(), pane))};
   std::vector<Box> names;
-  if (!frame.cuts.empty()) {
-    names =
-        boxes_of_area_names({context, layout, camera, frame, standings, traffic, load, follow, hovered, pane, buttons});
+  if (!network.frame.cuts.empty()) {
+    names = boxes_of_area_names(network.picture(lesson, pane));
     for (Box& name : names) name = name.grown(2);
     constexpr float kLegend = 30;
     names.push_back({{pane.min.x, pane.max.y - kLegend}, pane.max});
   }
-  for (CutView& cut : frame.cuts) {
-    cut.handle = free_handle(cut, pane, heal, around, names, usual_labels(layout, frame));
+  for (CutView& cut : network.frame.cuts) {
+    cut.handle = free_handle(cut, pane, heal, around, names, usual_labels(network.layout, network.frame));
     around.push_back({cut.handle - heal * 0.5f, cut.handle + heal * 0.5f});
-    buttons.push_back(around.back());
+    network.buttons.push_back(around.back());
   }
   if (const Station* station = chosen_station(context)) place_node_button(context, *station);
 }
@@ -191,24 +190,25 @@ void Stage::Scene::tool_buttons(const StageContext& context) {
     gestures.set_cutting(!gestures.cutting());
   const std::size_t count = tools_of(context, pane);
   if (count > 2) {
-    if (tool("stage/zoom_in", ICON_ZOOM_IN, tr("Zoom in"), false)) camera.zoom_at(pane.centre(), 1.3f);
-    if (tool("stage/zoom_out", ICON_ZOOM_OUT, tr("Zoom out"), false)) camera.zoom_at(pane.centre(), 1 / 1.3f);
+    if (tool("stage/zoom_in", ICON_ZOOM_IN, tr("Zoom in"), false)) network.camera.zoom_at(pane.centre(), 1.3f);
+    if (tool("stage/zoom_out", ICON_ZOOM_OUT, tr("Zoom out"), false)) network.camera.zoom_at(pane.centre(), 1 / 1.3f);
   }
-  if (count == 1 && camera.fitted()) return;
-  if (tool("stage/fit", ICON_MAXIMIZE, tr("Show everything (double click)"), false, !camera.fitted())) camera.fit();
+  if (count == 1 && network.camera.fitted()) return;
+  if (tool("stage/fit", ICON_MAXIMIZE, tr("Show everything (double click)"), false, !network.camera.fitted()))
+    network.camera.fit();
 }
 
 const Station* Stage::Scene::chosen_station(const StageContext& context) const {
   const auto* chosen = std::get_if<NodeId>(&context.selection.what);
   if (context.has_verb_bar) return nullptr;
-  if (!chosen || index_of(*chosen) >= frame.stations.size() || gestures.dragging()) return nullptr;
-  const Station& station = frame.stations[index_of(*chosen)];
+  if (!chosen || index_of(*chosen) >= network.frame.stations.size() || gestures.dragging()) return nullptr;
+  const Station& station = network.frame.stations[index_of(*chosen)];
   return station.seen() && pane.contains(station.centre) ? &station : nullptr;
 }
 
 void Stage::Scene::heal_buttons(const StageContext& context, std::vector<Command>& commands) {
-  for (const CutView& cut : frame.cuts) {
-    ButtonLook look = heal_look(frame.cuts.size(), pane);
+  for (const CutView& cut : network.frame.cuts) {
+    ButtonLook look = heal_look(network.frame.cuts.size(), pane);
     const std::string named = look.label.empty() ? tr("Heal ") + cut.name : cut.name;
     const std::string tip = (cut.name.empty() ? tr("Heal all cuts") : named) + (cut.one_way ? tr(", one way") : "");
     look.tip = tip;
@@ -228,18 +228,19 @@ void Stage::Scene::draw_buttons(const StageContext& context, std::vector<Command
   // In a lesson's own layout, the button would pass for one of its actions. A link's menu still heals.
   if (!has_own_layout(context.picture.get())) heal_buttons(context, commands);
   tool_buttons(context);
-  if (follow.on() && !context.bare) {
-    ImGui::SetCursorScreenPos(px(end_follow.min));
+  if (network.follow.on() && !context.bare) {
+    const float size = context.ui.pressable(26);
+    ImGui::SetCursorScreenPos({pane.max.x - 10 - size, (clear.max.y + pane.max.y - size) / 2});
     if (button(context.ui, "stage/unfollow",
                {.icon = ICON_X,
                 .tip = tr("Stop following (Esc)"),
                 .kind = ButtonKind::quiet,
-                .width = end_follow.size().x,
-                .height = end_follow.size().y}))
+                .width = size,
+                .height = size}))
       context.selection.clear();
   }
   if (!chosen_station(context)) return;
-  const Box box = buttons.back();
+  const Box box = network.buttons.back();
   ImGui::SetCursorScreenPos(px(box.min));
   // Keyboard navigation skips this button, because Enter on the node opens the same menu.
   ImGui::PushItemFlag(ImGuiItemFlags_NoNav, true);

@@ -46,7 +46,7 @@ void Stage::Scene::draw_diagrams(const StageContext& context, std::vector<Comman
   taken.clear();
   for (const auto& mark : board.meaning().marks) taken.push_back(mark.box);
   for (const auto& mark : side.meaning().marks) taken.push_back(mark.box);
-  if (!context.read_only) menus.draw(context, load, commands);
+  if (!context.read_only) menus.draw(context, network.load, commands);
 }
 
 /// Takes its room from the bottom of the pane.

@@ -9,6 +9,7 @@
 #include "web/views/scene/gestures.h"
 #include "web/views/scene/layout/overlay.h"
 #include "web/views/scene/menus.h"
+#include "web/views/scene/paint/network_diagram.h"
 #include "web/views/scene/stage.h"
 #include "web/views/scene/walk.h"
 
@@ -22,21 +23,15 @@ struct Stage::Scene {
   Point planned_for;  ///< the size of the pane, in coarse steps
 
   Layout plan;  ///< before it is stretched to the picture
-  Layout layout;
-  Camera camera;
+  NetworkDiagram network;
+  diagram::Meaning meaning;  ///< of the network
   Box pane;
   Box clear;  ///< the pane without the legend
   Overlay overlay;
   Walk walk;
-  std::vector<Box> buttons;  ///< over the picture
-  Box end_follow;            ///< the button that ends following
   Box badge;
   std::vector<Box> taken;
   Painter painter;
-  diagram::Meaning network;
-  LegendMemory legend;
-  Standings standings;
-  Captions captions;
   LivePicture lesson;
   DiagramBoard board{"diagram"};  ///< in place of the nodes
   DiagramBoard strip{"diagram"};  ///< under the nodes
@@ -47,23 +42,16 @@ struct Stage::Scene {
       side_made_for;  ///< the picture, and whether it has the roles' tables
   DiagramInput diagram_input;
   std::vector<std::string> words;
-  Traffic traffic;
-  UsedLinks used;
-  LinkLoad load;
-  Follow follow;
   Time followed_to{};        ///< the camera went along until then
   bool looks_there = false;  ///< a link has said where to look
-  Frame frame;
   Gestures gestures;
   Menus menus;
-  Pick hovered;
   double hovered_since = 0;
   bool waits_for_tip = false;
   bool hover_changed = false;
 
   // stage.cpp
   void refresh(const StageContext& context);
-  void make_frame(const StageContext& context);
   void plan_layout(const StageContext& context);
   void point_at(const StageContext& context, bool inside);
   void act_on(const StageContext& context, const Gestures::Action& action, std::vector<Command>& commands);

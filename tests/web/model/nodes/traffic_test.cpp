@@ -49,7 +49,6 @@ TEST_CASE("Before a storm few requests are at a server, and in it most are of ca
   CHECK(pile.size() > 500);
   CHECK(pile.left > pile.size() / 2);
   CHECK(pile.again > 0);
-  CHECK(pile.toils_in_vain());
   CHECK(pile_words(pile).find(" abandoned by their callers") != std::string::npos);
   storm.seek(9 * kSecond);
   CHECK(storm.traffic.piles.of(storm.node("stock")) == calm);

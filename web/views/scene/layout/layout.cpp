@@ -297,6 +297,23 @@ void find_detours(Layout& layout) {
   layout.detours = Detours(stations);
 }
 
+/// The nodes keep their size.
+Layout with_distances_scaled(Layout layout, Point by) {
+  const auto move = [by](Point& p) { p = {p.x * by.x, p.y * by.y}; };
+  const auto pull = [&](Box& box) {
+    move(box.min);
+    move(box.max);
+  };
+  for (Point& at : layout.nodes) move(at);
+  for (LayoutCluster& cluster : layout.clusters) {
+    move(cluster.centre);
+    pull(cluster.box);
+  }
+  for (LayoutArea& area : layout.areas) pull(area.box);
+  pull(layout.box);
+  return layout;
+}
+
 }  // namespace
 
 std::size_t Layout::seen() const {
@@ -358,32 +375,12 @@ Layout stretched(const Layout& layout, Point room) {
   const float most = std::min(kMostStretch, kRoomyZoom / zoom);
   const Point size = layout.box.size() * zoom;
   const Point by{std::clamp(room.x / size.x, 1.0f, most), std::clamp(room.y / size.y, 1.0f, most)};
-  const auto move = [by](Point& p) { p = {p.x * by.x, p.y * by.y}; };
-  const auto pull = [&](Box& box) {
-    move(box.min);
-    move(box.max);
-  };
-  Layout wide = layout;
-  for (Point& at : wide.nodes) move(at);
-  for (LayoutCluster& cluster : wide.clusters) {
-    move(cluster.centre);
-    pull(cluster.box);
-  }
-  for (LayoutArea& area : wide.areas) pull(area.box);
-  pull(wide.box);
-  return wide;
+  return with_distances_scaled(layout, by);
 }
 
 Layout compacted(const Layout& layout, float share) {
   constexpr float kMargin = 8;
-  const auto closer = [share](const Box& box) { return Box{box.min * share, box.max * share}; };
-  Layout close = layout;
-  for (Point& at : close.nodes) at = at * share;
-  for (LayoutCluster& cluster : close.clusters) {
-    cluster.centre = cluster.centre * share;
-    cluster.box = closer(cluster.box);
-  }
-  for (LayoutArea& area : close.areas) area.box = closer(area.box);
+  Layout close = with_distances_scaled(layout, {share, share});
   for (std::size_t i = 0; i < close.nodes.size(); ++i) {
     if (i > 0 && close.radii[i] <= 0) continue;
     const Box disc = Box{close.nodes[i], close.nodes[i]}.grown(close.radii[i] + kMargin);

@@ -163,7 +163,7 @@ void leave_out_hidden(const LessonPicture& picture, const LivePicture& live, Fra
 std::vector<lesson::ShownText> captions_of(const Picture& p, NodeId node) {
   if (p.lesson && !p.dims(node) && !p.lesson->of(node).captions.empty()) return p.lesson->of(node).captions;
   if (!p.has_gauges(node) || p.frame.disc < 7 || is_off(p.world().state(node))) return {};
-  std::vector<lesson::ShownText> all = p.captions->of(node).gauges;
+  std::vector<lesson::ShownText> all = p.captions.of(node).gauges;
   if (const Gauges gauges = gauges_of(p.world(), node); gauges.clock_matters())
     all.push_back({trf("clock {}{}", gauges.clock_error > Duration{} ? "+" : "", short_duration(gauges.clock_error)),
                    Tone::waiting});

@@ -33,15 +33,14 @@ struct Picture {
   const Follow& follow;
   const Pick& hovered;
   Box pane;
-  std::span<const Box> buttons;        ///< lie over the picture: no name goes under them
-  LegendMemory* legend = nullptr;      ///< null in a picture without a legend
-  const Captions* captions = nullptr;  ///< null in a picture without names
-
+  std::span<const Box> buttons;  ///< lie over the picture: no name goes under them
+  LegendMemory& legend;
+  const Captions& captions;
   const LivePicture* lesson = nullptr;  ///< null unless `context` has a picture
 
   bool dims(NodeId id) const { return lesson && context.picture->dims(world().host(id).name); }
   /// A lesson has them only if it asks for them.
-  bool has_gauges(NodeId id) const { return captions && (!lesson || context.picture->gauges) && !dims(id); }
+  bool has_gauges(NodeId id) const { return (!lesson || context.picture->gauges) && !dims(id); }
   const World& world() const { return context.timeline.world(); }
   const Theme& theme() const { return context.ui.theme; }
   const Palette& colours() const { return context.ui.theme.colours; }
@@ -72,8 +71,7 @@ std::vector<Box> boxes_of_area_names(const Picture& picture);
 float area_corner(const Picture& picture, const LayoutArea& area);
 /// Lines, packets and discs, after what the painter holds already.
 void add_marks(const Picture& picture, Painter& painter);
-/// The same in place of it.
-void fill_painter(const Picture& picture, Painter& painter);
+void remove_marks(Painter& painter);
 /// Glyphs, badges, and proxies.
 void paint_details(const Picture& picture, diagram::Canvas& canvas);
 /// A proxy of a service mesh, as a square of this size.
@@ -87,8 +85,8 @@ void paint_follow(const Picture& picture, diagram::Canvas& canvas);
 void add_trail(const Picture& picture, Painter& painter);
 /// Where the followed message is, on its way or with a node; nullopt when none is followed.
 std::optional<Point> followed_at(const Frame& frame, const Timeline& timeline, const Follow& follow);
-/// Its story, in a strip at the foot of the pane. Returns where the button is that ends it.
-Box paint_story(const Picture& picture, diagram::Canvas& canvas);
+/// Its story, in a strip at the foot of the pane. It leaves room on the right for the button that ends it.
+void paint_story(const Picture& picture, diagram::Canvas& canvas);
 float follow_height(const StageContext& context, float width);
 /// The chain of an explanation: its calls, rings around its nodes, and its tags, which avoid `taken` and add to it.
 /// REQUIRES: the context has a chain.

@@ -49,7 +49,7 @@ void paint_node(const Picture& p, diagram::Canvas& canvas, NodeId id) {
 
 void paint_sidecar_of(const Picture& p, diagram::Canvas& canvas, NodeId id) {
   const Station& station = p.frame.stations[index_of(id)];
-  if (!p.captions || !p.captions->of(id).has_sidecar || !station.seen() || station.radius < 7) return;
+  if (!p.captions.of(id).has_sidecar || !station.seen() || station.radius < 7) return;
   const float size = std::clamp(station.radius * 0.75f, 10.0f, 22.0f);
   const Point at = station.centre - Point{station.radius + size * 0.2f, 0};
   paint_sidecar(p, canvas, at, size);

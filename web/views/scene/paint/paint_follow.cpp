@@ -112,7 +112,7 @@ void paint_follow(const Picture& p, diagram::Canvas& canvas) {
   paint_target(p, canvas, *at, p.frame.stations[index_of(node)].radius + 10, accent);
 }
 
-Box paint_story(const Picture& p, diagram::Canvas& canvas) {
+void paint_story(const Picture& p, diagram::Canvas& canvas) {
   const Palette& c = p.colours();
   const float height = follow_height(p.context, p.pane.size().x);
   const float button = p.context.ui.pressable(26);
@@ -127,8 +127,6 @@ Box paint_story(const Picture& p, diagram::Canvas& canvas) {
     start.y += kLine;
     canvas.text(start, line);
   }
-  const Point at{p.pane.max.x - kInset - button + 4, min.y + (height - button) / 2};
-  return {at, at + Point{button, button}};
 }
 
 }  // namespace netsplit

@@ -185,7 +185,7 @@ NodeLook look_of(const Picture& p, NodeId id) {
     look.tone = Tone::waiting;
     look.word = "paused";
     look.glyph = ICON_PAUSE;
-  } else if (p.captions && p.captions->of(id).ejected) {
+  } else if (p.captions.of(id).ejected) {
     look.tone = Tone::waiting;
     look.word = "ejected";
     look.glyph = ICON_BAN;
@@ -206,12 +206,11 @@ NodeLook look_of(const Picture& p, NodeId id) {
   return look;
 }
 
-void fill_painter(const Picture& picture, Painter& painter) {
+void remove_marks(Painter& painter) {
   painter.strokes.clear();
   painter.lines.clear();
   painter.packets.clear();
   painter.nodes.clear();
-  add_marks(picture, painter);
 }
 
 void add_marks(const Picture& picture, Painter& painter) {

@@ -115,7 +115,7 @@ std::vector<LegendEntry> recent_kinds(const Picture& p) {
   };
   for (const FlightView& f : p.frame.flights) see(&f.packet.message->label(), f.background);
   const RecordId end = p.world().records();
-  const RecordId first = recorder.first_at(std::max(Time{}, p.world().now() - p.legend->window()));
+  const RecordId first = recorder.first_at(std::max(Time{}, p.world().now() - p.legend.window()));
   recorder.for_each(std::max(first, end - std::min(end, kMostRecords)), end, [&](RecordId, const Record& r) {
     if (r.kind == RecordKind::delivered || r.kind == RecordKind::dropped) see(r.label, is_background(recorder, r));
     return true;
@@ -123,12 +123,12 @@ std::vector<LegendEntry> recent_kinds(const Picture& p) {
   std::vector<LegendEntry> entries;
   std::vector<LegendEntry> last;
   for (const Label* kind : p.context.index.kinds()) {
-    const bool in_front = p.legend->shows(kind->hash, was_seen(kind, false));
-    if (p.legend->shows(~kind->hash, was_seen(kind, true)) || in_front)
+    const bool in_front = p.legend.shows(kind->hash, was_seen(kind, false));
+    if (p.legend.shows(~kind->hash, was_seen(kind, true)) || in_front)
       (in_front ? entries : last)
           .push_back({p.theme().kind_hue(p.context.index.kind_number(*kind)), humanize(kind->name)});
   }
-  if (p.legend->shows(fnv1a("dimmed"), !seen[1].empty()))
+  if (p.legend.shows(fnv1a("dimmed"), !seen[1].empty()))
     entries.push_back({faded(p.colours().muted, kBackgroundInk), tr("faint: heartbeats and the like")});
   if (last.size() <= kMostInBackground) entries.insert(entries.end(), last.begin(), last.end());
   return entries;
@@ -182,7 +182,7 @@ void paint_legend(const Picture& p, diagram::Canvas& canvas) {
     canvas.text({x, y}, words, {p.theme().tone(Tone::waiting), 12});
     x += canvas.width_of(words, {0, 12}) + 16;
   }
-  if (p.captions && p.captions->any_sidecar()) {
+  if (p.captions.any_sidecar()) {
     paint_sidecar(p, canvas, {x + 7, y}, 14);
     canvas.text({x + 20, y}, tr("proxy"), {p.colours().muted, 12});
     x += canvas.width_of(tr("proxy"), {0, 12}) + 36;
