@@ -4,6 +4,8 @@
 #include <cmath>
 
 #include "core/timeline/description.h"
+#include "tests/web/app/page.h"
+#include "tests/web/views/scene/lone_stage.h"
 #include "tests/web/views/scene/running_system.h"
 
 namespace netsplit::miniature_test {
@@ -72,6 +74,30 @@ TEST_CASE("a picture plays on from its moment at the scenario's speed") {
   const Time before = picture.now();
   picture.play(0.5);
   CHECK(picture.now() == before + Duration(10ms));
+}
+
+TEST_CASE("pictures that share a painter keep their discs in their own panes, frame after frame") {
+  Miniature left(scenario(""));
+  Miniature right(scenario(R"({"at": "1s", "do": "crash", "node": "s1"})"));
+  make(left, 1000);
+  make(right, 1000);
+  std::vector<PlacedMiniature> placed{{&left, {{0, 0}, {200, 120}}, "left", {}},
+                                      {&right, {{220, 0}, {420, 120}}, "right", {}}};
+  const LoneStage stage;
+  WidgetLog log;
+  Painter painter;
+  Page page;
+  FaultGuard faults(page);
+  ImGui::GetIO().DisplaySize = {420, 120};
+  for (int frame = 0; frame < 2; ++frame) {
+    ImGui::NewFrame();
+    paint_miniatures(placed, {stage.theme, log}, painter, *ImGui::GetBackgroundDrawList(), faults);
+    ImGui::EndFrame();
+  }
+  REQUIRE(painter.nodes.size() == 12);
+  for (std::size_t i = 0; i < 12; ++i) CHECK(placed[i / 6].pane.contains(painter.nodes[i].centre));
+  CHECK(static_cast<int>(painter.nodes[6].ring) == NodeMark::dashed);
+  CHECK(placed[0].fault + placed[1].fault == "");
 }
 
 TEST_CASE("without names nodes stand closer, as large as before, and still apart") {
