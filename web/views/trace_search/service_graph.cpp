@@ -10,6 +10,7 @@ namespace netsplit::trace_search {
 void draw_service_graph(const PanelContext& context, const traces::Names& names,
                         const std::vector<Dependency>& dependencies, bool truth) {
   constexpr std::size_t kMostArrows = 60;
+  constexpr float kHeight = 28;  // The same for services and labels, so that a chain of calls is straight.
   if (dependencies.empty()) return;
   mesh_view::CallGraph graph;
   const auto node_of = [&](std::uint32_t name) {
@@ -20,13 +21,13 @@ void draw_service_graph(const PanelContext& context, const traces::Names& names,
   };
   for (const Dependency& arrow : std::span(dependencies).first(std::min(kMostArrows, dependencies.size()))) {
     const Tone tone = arrow.seen == 0 ? Tone::bad : Tone::plain;
-    graph.calls.push_back(
-        {node_of(arrow.from), node_of(arrow.to), {{trf("calls: {}", calls_words(arrow, truth)), tone}}, tone});
+    graph.calls.push_back({node_of(arrow.from), node_of(arrow.to), {{calls_words(arrow, truth), tone}}, tone});
   }
   const float room = ImGui::GetContentRegionAvail().x;
-  mesh_view::CallGraph shown = mesh_view::laid_out(graph, room, 0);
+  mesh_view::CallGraph shown = mesh_view::laid_out(graph, room, kHeight);
   // This page does not scroll sideways.
-  if (shown.size.x > room) shown = mesh_view::laid_out(graph, std::min(room, mesh_view::kLeastRoomForColumns - 1), 0);
+  if (shown.size.x > room)
+    shown = mesh_view::laid_out(graph, std::min(room, mesh_view::kLeastRoomForColumns - 1), kHeight);
   mesh_view::draw_call_graph(context, shown);
   ImGui::Dummy({shown.size.x, shown.size.y});
   context.ui.log.add("traces.graph", ImGui::GetItemRectMin(), ImGui::GetItemRectMax());
