@@ -5,6 +5,9 @@
 #include <array>
 #include <string>
 
+#include "core/protocols/snapshot/facts.h"
+#include "core/sim/observation/for_diagrams.h"
+
 namespace netsplit::snapshot {
 namespace {
 
@@ -129,6 +132,7 @@ Piece& Account::record_state(SnapshotId of, Outbox& out) {
   Piece& piece = recorded.emplace_back(Piece{out.self(), of, money, channels});
   for (Channel& c : piece.channels) c.open = c.incoming;
   out.note(kRecorded, static_cast<std::uint64_t>(money));
+  emit_for_diagrams(out, StateRecorded{of, money});
   if (config.mutation == Config::Mutation::late_markers)
     out.arm({kMarkersDue, static_cast<std::uint32_t>(index_of(of.by))}, kLateness);
   else
@@ -169,6 +173,7 @@ void Account::keep_appointment(NodeId by, Outbox& out) {
   if (out.now() < appointment.at) return note_down(appointment, out);  // somebody has set the clock back
   appointments.erase(at);
   out.note(kRecorded, static_cast<std::uint64_t>(money));
+  emit_for_diagrams(out, StateRecorded{appointment.of, money});
   out.send(by, Piece{out.self(), appointment.of, money, channels});
 }
 

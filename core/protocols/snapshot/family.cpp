@@ -4,6 +4,7 @@
 #include "core/protocols/family.h"
 #include "core/protocols/snapshot/channels.h"
 #include "core/protocols/snapshot/claims.h"
+#include "core/protocols/snapshot/facts.h"
 #include "core/protocols/snapshot/mutations.h"
 
 namespace netsplit::snapshot {
@@ -49,7 +50,8 @@ const Family& family() {
                                   .notes = kNotes,
                                   .terms = kTerms,
                                   .complete_roles = &connect_accounts,
-                                  .health_probe = &untested_probe};
+                                  .health_probe = &untested_probe,
+                                  .facts = &fact_sources};
   return kFamily;
 }
 
