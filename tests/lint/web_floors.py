@@ -61,9 +61,13 @@ def check_canvas(all_files: list[str]) -> Iterator[str]:
         "web/views/aws/aws_pictures.",
         "web/views/diagram/",
         "web/views/draw/parts_",
+        "web/views/history/history.",
         "web/views/mesh/call_graph_picture.",
         "web/views/scene/lesson/",
         "web/views/scene/paint/",
+        "web/views/spacetime/",
+        "web/views/state/run_lanes.",
+        "web/views/timeline/",
         "web/views/trace_search/service_graph.",
     )
     for name in all_files:

@@ -515,7 +515,8 @@ TEST_CASE("Cards and the bars of the history cut no words", "[tour]") {
     for (const auto& [id, box] : student.widgets("diagram.text."))
       if (id.ends_with("…") && id != "diagram.text.…") FAIL_CHECK("step " << step << ": " << id);
     // On a phone, these words are longer than a whole lane.
-    if (size.x > kPhone.x) CHECK(student.widgets("history.cut.").empty());
+    for (const auto& [id, box] : student.widgets("history.text."))
+      if (size.x > kPhone.x && id.ends_with("…")) FAIL_CHECK("step " << step << ": " << id);
   }
 }
 

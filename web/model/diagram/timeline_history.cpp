@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/checkers/linearizability/store_watch.h"
+#include "core/contracts/facts/cut.h"
 #include "core/contracts/facts/status.h"
 #include "core/protocols/facts.h"
 
@@ -29,7 +30,7 @@ std::size_t forget_older_half(std::vector<T>& items, std::size_t most) {
 History::History(const DiagramSpec& spec, const LessonPicture& picture) : picture_(picture) {
   if (spec.timeline) {
     marks_ = spec.timeline->marks;
-    values_ = spec.timeline->hues;
+    content_.values = spec.timeline->hues;
   }
   marks_judge_ = std::any_of(marks_.begin(), marks_.end(),
                              [](const auto& mark) { return !mark.after.empty() || !mark.text.bad_if.empty(); });
@@ -38,23 +39,20 @@ History::History(const DiagramSpec& spec, const LessonPicture& picture) : pictur
 
 History::~History() = default;
 
-const Line* History::line(NodeId node) const {
-  if (index_of(node) >= lines_.size()) return nullptr;
-  const std::optional<Line>& found = lines_[index_of(node)];
-  return found ? &*found : nullptr;
-}
-
 Arrow* History::arrow(RecordId id) {
-  const auto found = std::partition_point(arrows_.begin(), arrows_.end(), [&](const Arrow& a) { return a.id < id; });
-  return found != arrows_.end() && found->id == id ? &*found : nullptr;
+  const auto found =
+      std::partition_point(content_.arrows.begin(), content_.arrows.end(), [&](const Arrow& a) { return a.id < id; });
+  return found != content_.arrows.end() && found->id == id ? &*found : nullptr;
 }
 
-Bar* History::bar(std::size_t number) { return number < first_bar_ ? nullptr : &bars_[number - first_bar_]; }
+Bar* History::bar(std::size_t number) {
+  return number < content_.first_bar ? nullptr : &content_.bars[number - content_.first_bar];
+}
 
 void History::add(Stamp stamp) {
-  forget_older_half(stamps_, kMostStamps);
+  forget_older_half(content_.stamps, kMostStamps);
 
-  stamps_.push_back(std::move(stamp));
+  content_.stamps.push_back(std::move(stamp));
   has_news_ = true;
 }
 
@@ -66,18 +64,18 @@ std::size_t History::open_bar(Bar opened, std::uint64_t operation) {
   if (lane == lanes.end())
     lane = std::find_if(lanes.begin(), lanes.end(), [](const Lane& l) { return !l.taken && !l.refused; });
   opened.lane = static_cast<std::size_t>(lane - lanes.begin());
-  if (opened.lane == kMostLanes) opened.lane = (first_bar_ + bars_.size()) % kMostLanes;
+  if (opened.lane == kMostLanes) opened.lane = (content_.first_bar + content_.bars.size()) % kMostLanes;
   if (opened.lane == lanes.size()) lanes.emplace_back();
   const Lane before = std::exchange(lanes[opened.lane], {true, {}, operation});
   if (Bar* refused = before.refused ? bar(*before.refused) : nullptr) refused->retried = opened.begin;
-  if (const std::size_t forgotten = forget_older_half(bars_, kMostBars)) {
-    first_bar_ += forgotten;
-    std::erase_if(operations_, [&](const auto& open) { return open.second < first_bar_; });
-    std::erase_if(calls_, [&](const auto& open) { return open.second < first_bar_; });
+  if (const std::size_t forgotten = forget_older_half(content_.bars, kMostBars)) {
+    content_.first_bar += forgotten;
+    std::erase_if(operations_, [&](const auto& open) { return open.second < content_.first_bar; });
+    std::erase_if(calls_, [&](const auto& open) { return open.second < content_.first_bar; });
   }
-  bars_.push_back(std::move(opened));
+  content_.bars.push_back(std::move(opened));
   has_news_ = true;
-  return first_bar_ + bars_.size() - 1;
+  return content_.first_bar + content_.bars.size() - 1;
 }
 
 Bar* History::close_bar(std::size_t number, Time at, Outcome outcome) {
@@ -95,8 +93,8 @@ Bar* History::close_bar(std::size_t number, Time at, Outcome outcome) {
 
 /// A node that stops waits for nothing any more.
 void History::abandon(NodeId node, Time at) {
-  for (std::size_t i = 0; i < bars_.size() && !lanes_[index_of(node)].empty(); ++i)
-    if (bars_[i].node == node) close_bar(first_bar_ + i, at, Outcome::unknown);
+  for (std::size_t i = 0; i < content_.bars.size() && !lanes_[index_of(node)].empty(); ++i)
+    if (content_.bars[i].node == node) close_bar(content_.first_bar + i, at, Outcome::unknown);
 }
 
 /// The content of a message that was lost at once is not known, so only words that don't depend on it are taken.
@@ -121,18 +119,19 @@ void History::send(const Step& step, RecordId id, const Record& record) {
   std::optional<lesson::ShownText> words = words_for(step, record, packet);
   if (!words) return;
   Look look = look_of(std::move(*words));
-  auto place = static_cast<std::size_t>(std::find(looks_.begin(), looks_.end(), look) - looks_.begin());
+  auto place =
+      static_cast<std::size_t>(std::find(content_.looks.begin(), content_.looks.end(), look) - content_.looks.begin());
   if (place == kMostLooks) place = 0;
-  if (place == looks_.size()) looks_.push_back(std::move(look));
+  if (place == content_.looks.size()) content_.looks.push_back(std::move(look));
   has_news_ = true;
   Rng rng{id};
   const Time due =
       packet ? packet->arrives : record.time + step.world().network().latency(record.node, record.peer, rng);
-  if (forget_older_half(arrows_, kMostArrows) > 0) kept_from_ = arrows_.front().sent;
-  arrows_.push_back(
+  if (forget_older_half(content_.arrows, kMostArrows) > 0) content_.kept_from = content_.arrows.front().sent;
+  content_.arrows.push_back(
       {id, record.node, record.peer, record.time, due, kForever, record.label, static_cast<std::uint16_t>(place)});
   if (packet && picture_.messages.empty() && marks_.empty() && messages_kept_++ < kMostKeptMessages)
-    arrows_.back().message = *packet->message;
+    content_.arrows.back().message = *packet->message;
 }
 
 /// Joins the answer that no order explains to the last one that it contradicts.
@@ -155,7 +154,7 @@ void History::check_order(Time now) {
       latest = call.answered;
       link.from = end_of(call);
     }
-  links_.push_back(std::move(link));
+  content_.links.push_back(std::move(link));
   order_.reset();
 }
 
@@ -223,14 +222,36 @@ void History::follow_cuts(const World& world) {
     for (std::size_t i = 0; i < shown_.size() && count <= kMostNames && !world.network().cuts().empty(); ++i)
       if (shown_[i] != node && world.network().is_cut(node, shown_[i]))
         names += (names.empty() ? "" : ", ") + (++count > kMostNames ? "…" : world.host(shown_[i]).name);
-    if (std::optional<Line>& own = lines_[index_of(node)]) own->cut_from.set(world.now(), std::move(names));
+    if (std::optional<Line>& own = content_.lines[index_of(node)]) own->cut_from.set(world.now(), std::move(names));
   }
+}
+
+/// A cut runs from line to line, from the top.
+void History::follow_snapshots(const Step& step) {
+  constexpr std::size_t kMostCuts = 256;
+  for (const auto& [node, event] : step.emitted)
+    for (facts::CutPoint& point : facts_of<facts::CutPoint>(event)) {
+      if (!line(node)) continue;
+      forget_older_half(cuts_, kMostCuts);
+      forget_older_half(content_.paths, kMostCuts);
+      const auto number = static_cast<std::size_t>(std::find(cuts_.begin(), cuts_.end(), point.cut) - cuts_.begin());
+      if (number == cuts_.size()) {
+        cuts_.push_back(point.cut);
+        content_.paths.push_back({{}, {std::move(point.name), Tone::active}});
+      }
+      const auto row = [&](NodeId of) { return std::find(shown_.begin(), shown_.end(), of); };
+      std::vector<Path::Stop>& stops = content_.paths[number].stops;
+      stops.insert(std::partition_point(stops.begin(), stops.end(),
+                                        [&](const Path::Stop& s) { return row(s.node) < row(node); }),
+                   {node, step.now()});
+      add({node, step.now(), {std::move(point.state), Tone::active}});
+    }
 }
 
 void History::follow_hosts(const Step& step) {
   const World& world = step.world();
   for (const NodeId node : step.changed) {
-    std::optional<Line>& own = lines_[index_of(node)];
+    std::optional<Line>& own = content_.lines[index_of(node)];
     if (!own) continue;
     own->state.set(step.now(), world.state(node));
     own->region.set(step.now(), world.host(node).region);
@@ -252,28 +273,29 @@ void History::follow_values(const Step& step) {
         value = filled(step, entry.caption, {node});
     if (value.text == "–") value = {};
     if (!value.text.empty() && value.tone == Tone::plain && value.hues[0] == Look::kNoHue &&
-        values_.size() < kMostValues) {
-      value.hues[0] = static_cast<int>(values_.size());
-      values_.push_back(value.text);
+        content_.values.size() < kMostValues) {
+      value.hues[0] = static_cast<int>(content_.values.size());
+      content_.values.push_back(value.text);
     }
-    if (std::optional<Line>& own = lines_[index_of(node)]) own->value.set(step.now(), std::move(value));
+    if (std::optional<Line>& own = content_.lines[index_of(node)]) own->value.set(step.now(), std::move(value));
   }
 }
 
 void History::observe(const Step& step, std::span<const NodeId> shown) {
-  if (lines_.empty()) {
+  if (content_.lines.empty()) {
     shown_.assign(shown.begin(), shown.end());
-    lines_.resize(step.world().nodes());
+    content_.lines.resize(step.world().nodes());
     lanes_.resize(step.world().nodes());
     watches_.resize(marks_.size() * shown.size());
-    for (const NodeId node : shown) lines_[index_of(node)].emplace();
+    for (const NodeId node : shown) content_.lines[index_of(node)] = Line{step.world().host(node).name, node};
   }
   follow_hosts(step);
   if (!picture_.nodes.empty()) follow_values(step);
   follow_marks(step);
+  follow_snapshots(step);
   for (const Step::Numbered& numbered : step.records) take(step, numbered.id, numbered.record);
-  forget_older_half(links_, kMostStamps);
-  if (std::exchange(has_news_, false)) news_.set(step.now(), step.now());
+  forget_older_half(content_.links, kMostStamps);
+  if (std::exchange(has_news_, false)) content_.news.set(step.now(), step.now());
 }
 
 }  // namespace netsplit::diagram::timeline

@@ -49,8 +49,8 @@ bool is_running(const World& world, NodeId node, std::string_view timer) {
 Look History::look_of(lesson::ShownText text) {
   Look look{std::move(text.text), text.tone};
   std::array<std::size_t, 2> places{std::string::npos, std::string::npos};
-  for (std::size_t i = 0; i < values_.size() && !look.text.empty(); ++i) {
-    const std::size_t at = mention_of(values_[i], look.text);
+  for (std::size_t i = 0; i < content_.values.size() && !look.text.empty(); ++i) {
+    const std::size_t at = mention_of(content_.values[i], look.text);
     if (at >= places[1]) continue;
     places[1] = at;
     look.hues[1] = static_cast<int>(i);
@@ -80,7 +80,7 @@ const TimelineMark* History::mark_for(const Step& step, RecordId id, const Recor
       scope.node = record.node;
       scope.is_past = false;
       if (const Arrow* message = arrow(record.kind == RecordKind::sent ? id : record.cause))
-        scope.add("words", look(*message).text);
+        scope.add("words", content_.look(*message).text);
     }
     if (step.reader().values().holds(mark.text.shown_if, scope)) return &mark;
   }
@@ -92,7 +92,7 @@ void History::connect(const Step& step, const TimelineMark& mark, const lesson::
   constexpr std::size_t kMostNames = 1024;
   const auto earlier = named_.find(with_values(step, mark.after, scope));
   if (earlier != named_.end() && (mark.text.bad_if.empty() || tone == Tone::bad))
-    links_.push_back({step.now(), earlier->second, end, {with_values(step, mark.because, scope), tone}});
+    content_.links.push_back({step.now(), earlier->second, end, {with_values(step, mark.because, scope), tone}});
   if (named_.size() == kMostNames) named_.clear();
   if (!mark.name.empty()) named_[with_values(step, mark.name, scope)] = end;
 }
@@ -131,7 +131,7 @@ void History::follow_marks(const Step& step) {
   for (std::size_t i = 0; i < watches_.size(); ++i) {
     const TimelineMark& mark = marks_[i / shown_.size()];
     const NodeId node = shown_[i % shown_.size()];
-    std::optional<Line>& own = lines_[index_of(node)];
+    std::optional<Line>& own = content_.lines[index_of(node)];
     if (!own || mark.record || !is_for(mark, world, node)) continue;
     if (mark.shape == Shape::calls)
       own->has_calls = true;

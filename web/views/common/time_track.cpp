@@ -59,35 +59,6 @@ void draw_time_ruler(const PanelContext& context, TimeWindow& window, const Time
   }
 }
 
-void draw_fault_lines(const PanelContext& context, const TimeTrack& track, float top, float bottom) {
-  ImDrawList& out = *ImGui::GetWindowDrawList();
-  float last = -100;
-  const auto marks = context.index.marks();
-  const auto first = std::partition_point(marks.begin(), marks.end(),
-                                          [&](const RunIndex::Mark& m) { return m.at < track.window.from(); });
-  for (auto m = first; m != marks.end() && m->at <= track.window.to(); ++m) {
-    const bool broken = m->kind == RecordKind::violated;
-    const float x = context.ui.theme.snap(track.x(m->at));
-    if (!broken && x - last < 2) continue;
-    last = x;
-    const bool good =
-        m->kind == RecordKind::restarted || m->kind == RecordKind::resumed || m->kind == RecordKind::created;
-    const ImU32 ink = context.ui.theme.tone(broken ? Tone::bad : good ? Tone::good : Tone::waiting);
-    for (float y = top; y < bottom; y += 6)
-      out.AddRectFilled({x, y}, {x + (broken ? 2.0f : 1.0f), std::min(broken ? y + 6 : y + 3, bottom)},
-                        faded(ink, broken ? 0.9f : 0.6f));
-  }
-}
-
-void draw_moment(const PanelContext& context, const TimeTrack& track, float top, float bottom) {
-  ImDrawList& out = *ImGui::GetWindowDrawList();
-  const float x = context.ui.theme.snap(track.x(context.world().now()));
-  if (!context.timeline.at_live_edge() && x < track.right)
-    out.AddRectFilled({std::max(x, track.left), top}, {track.right, bottom}, faded(context.colours().surface, 0.55f));
-  if (x < track.left - 1 || x > track.right + 1) return;
-  out.AddRectFilled({x - 0.5f, top}, {x + 1, bottom}, context.colours().text);
-}
-
 float draw_zoom_tools(const PanelContext& context, TimeWindow& window, std::string_view id, float right, float y) {
   struct Tool {
     const char* icon;

@@ -25,11 +25,6 @@ void draw_time_ruler(const PanelContext& context, TimeWindow& window, const Time
 /// The wheel with Ctrl zooms around the mouse, with Shift it moves. `plain`: it zooms without Ctrl too.
 void steer(TimeWindow& window, const TimeTrack& track, bool plain);
 
-/// Lines where somebody did something to the system, or a claim broke.
-void draw_fault_lines(const PanelContext& context, const TimeTrack& track, float top, float bottom);
-/// The moment shown, and a veil over what comes after it.
-void draw_moment(const PanelContext& context, const TimeTrack& track, float top, float bottom);
-
 /// Buttons that zoom in and out and show everything, from `right` to the left; returns where they begin.
 float draw_zoom_tools(const PanelContext& context, TimeWindow& window, std::string_view id, float right, float y);
 

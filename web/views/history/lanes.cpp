@@ -7,17 +7,7 @@
 namespace netsplit {
 namespace {
 
-constexpr float kApart = 3;  ///< operations shorter than this many units are drawn as one bar with their neighbours
-
-int rank(Outcome outcome) {
-  switch (outcome) {
-    case Outcome::ok: return 0;
-    case Outcome::pending: return 1;
-    case Outcome::unknown: return 2;
-    case Outcome::fail: return 3;
-  }
-  return 0;
-}
+bool is_failure(const Operation* op) { return op && (op->outcome == Outcome::fail || op->outcome == Outcome::unknown); }
 
 std::uint64_t future_of(const Timeline& timeline) {
   Hasher h;
@@ -49,46 +39,41 @@ void Lanes::take(const Recorder& recorder, const Operation& op) {
   for (; at != lanes_.end() && at->client == op.client; ++at, ++number) {
     const Operation* last = at->operations.empty() ? nullptr : find_operation(recorder, at->operations.back());
     if (last && last->completed > op.invoked) continue;
+    if (is_failure(last)) at->failures.push_back(last->id);
     at->operations.push_back(op.id);
     return;
   }
   lanes_.insert(at, {op.client, number, {op.id}});
 }
 
-std::size_t Lanes::of(NodeId client) const {
-  return static_cast<std::size_t>(
-      std::count_if(lanes_.begin(), lanes_.end(), [&](const Lane& l) { return l.client == client; }));
-}
-
-std::vector<Bar> bars_of(const Lane& lane, const Recorder& recorder, const Scale& scale, Time edge) {
-  std::vector<Bar> bars;
-  const auto ended_before = [&](OpId id) {
-    const Operation* op = find_operation(recorder, id);
-    return !op || op->completed < scale.from;
-  };
+std::vector<OperationGroup> groups_of(const Lane& lane, const Recorder& recorder, Time from, Time to, Duration least) {
+  const std::vector<OpId>& all = lane.operations;
   // The operations of a lane do not overlap, so they are also sorted by their ends.
-  auto at = std::partition_point(lane.operations.begin(), lane.operations.end(), ended_before);
-  for (; at != lane.operations.end(); ++at) {
-    const Operation* op = find_operation(recorder, *at);
-    if (!op || op->invoked > scale.to) break;
-    Bar bar{op->id,
-            1,
-            op->outcome == Outcome::fail || op->outcome == Outcome::unknown,
-            op->outcome,
-            scale.x(op->invoked),
-            scale.x(std::min(op->completed, std::max(edge, op->invoked)))};
-    Bar* last = bars.empty() ? nullptr : &bars.back();
-    const bool tiny = bar.right - bar.left < kApart;
-    if (last && tiny && last->right - last->left < kApart && bar.right - last->left < kApart) {
-      last->right = bar.right;
-      last->count += 1;
-      last->not_ok += bar.not_ok;
-      if (rank(bar.outcome) > rank(last->outcome)) last->outcome = bar.outcome;
-    } else {
-      bars.push_back(bar);
-    }
+  const auto first_to_reach = [&](auto begin, Time at) {
+    return std::partition_point(begin, all.end(), [&](OpId id) {
+      const Operation* op = find_operation(recorder, id);
+      return !op || op->completed < at;
+    });
+  };
+  std::vector<OperationGroup> groups;
+  for (auto at = first_to_reach(all.begin(), from); at != all.end();) {
+    const Operation* first = find_operation(recorder, *at);
+    if (!first || first->invoked > to) break;
+    const auto next = first_to_reach(at + 1, first->invoked + least);
+    const Operation* last = find_operation(recorder, *(next - 1));
+    const auto failures = std::lower_bound(lane.failures.begin(), lane.failures.end(), last->id) -
+                          std::lower_bound(lane.failures.begin(), lane.failures.end(), first->id);
+    const OperationGroup group{first, last->completed, static_cast<std::size_t>(next - at),
+                               static_cast<std::size_t>(failures) + (is_failure(last) ? 1 : 0)};
+    OperationGroup* before = groups.empty() ? nullptr : &groups.back();
+    if (before && before->count > 1 && group.count > 1 && first->invoked - before->end < least &&
+        (before->failures > 0) == (group.failures > 0))
+      *before = {before->first, group.end, before->count + group.count, before->failures + group.failures};
+    else
+      groups.push_back(group);
+    at = next;
   }
-  return bars;
+  return groups;
 }
 
 }  // namespace netsplit

@@ -1,9 +1,7 @@
 #pragma once
 #include <cstdint>
-#include <string>
 #include <vector>
 
-#include "core/base/describer.h"
 #include "core/timeline/timeline.h"
 
 namespace netsplit {
@@ -13,6 +11,7 @@ struct Lane {
   NodeId client = kNobody;
   std::uint32_t number = 0;  ///< of this client's lanes, from 0 on
   std::vector<OpId> operations;
+  std::vector<OpId> failures = {};  ///< Those that failed or have an unknown outcome, without the last operation.
 };
 
 /// Puts the operations of a run into lanes, while it grows.
@@ -21,8 +20,6 @@ class Lanes {
   void follow(const Timeline& timeline);
   /// By client, in the order of their nodes.
   const std::vector<Lane>& lanes() const { return lanes_; }
-  /// How many lanes this client has.
-  std::size_t of(NodeId client) const;
 
  private:
   void take(const Recorder& recorder, const Operation& op);
@@ -32,29 +29,16 @@ class Lanes {
   std::uint64_t future_ = 0;  ///< which of the run's futures was read
 };
 
-/// One bar of a lane: an operation, or several that are too close together to tell apart.
-struct Bar {
-  OpId first = 0;
-  std::uint32_t count = 1;
-  std::uint32_t not_ok = 0;       ///< of them, failed or unknown
-  Outcome outcome = Outcome::ok;  ///< the worst of them
-  float left = 0;
-  float right = 0;  ///< where it ends, or where the run does when it is pending
+/// An operation, or several that are too close together to tell apart.
+struct OperationGroup {
+  const Operation* first = nullptr;
+  Time end{};
+  std::size_t count = 1;
+  std::size_t failures = 0;
 };
 
-/// Maps times to pixels.
-struct Scale {
-  Time from{};
-  Time to{};
-  float left = 0;
-  float right = 0;
-  float x(Time t) const {
-    return left + (right - left) * static_cast<float>(static_cast<double>((t - from).count()) /
-                                                      static_cast<double>((to - from).count()));
-  }
-};
-
-/// The bars of a lane that are in sight, from left to right. `edge` is where the run ends so far.
-std::vector<Bar> bars_of(const Lane& lane, const Recorder& recorder, const Scale& scale, Time edge);
+/// The operations of a lane between two moments, from left to right. Those that all end within `least` are one group, so the cost
+/// does not grow with their number. Adjacent groups are joined, unless only one of them has failures.
+std::vector<OperationGroup> groups_of(const Lane& lane, const Recorder& recorder, Time from, Time to, Duration least);
 
 }  // namespace netsplit

@@ -1,96 +1,88 @@
 #include "web/views/spacetime/marks.h"
 
+#include <map>
+
+#include "web/views/timeline/timeline_pane.h"
+
 namespace netsplit {
-namespace {
 
-class Gatherer {
- public:
-  Gatherer(const Recorder& recorder, RecordId first, RecordId last, std::size_t most)
-      : recorder_(recorder), first_(first), most_(most), message_of_(last > first ? last - first : 0, kNone) {}
+using diagram::timeline::Arrow;
 
-  bool take(RecordId id, const Record& r) {
-    switch (r.kind) {
-      case RecordKind::armed: break;
-      case RecordKind::sent:
-        message_of_[id - first_] = static_cast<std::uint32_t>(marks_.messages.size());
-        begin(id, r);
-        break;
-      case RecordKind::delivered:
-      case RecordKind::dropped: end(id, r); break;
-      default:
-        if (r.node != kNobody) marks_.events.push_back({id, r.node, r.kind, r.time, r.value});
-    }
-    return has_room();
-  }
-  bool end(RecordId id, const Record& r) {
-    const Record* sent = r.cause == kNoRecord ? nullptr : recorder_.find(r.cause);
-    if (!sent || sent->kind != RecordKind::sent) return stray_end(id, r);
-    MessageMark* m = r.cause >= first_ ? known(r.cause) : nullptr;
-    if (!m || m->how != MessageMark::End::beyond) m = &begin(r.cause, *sent);  // a repeated message arrives twice
-    m->ended = id;
-    m->end = r.time;
-    m->how = r.kind == RecordKind::delivered ? MessageMark::End::delivered : MessageMark::End::dropped;
-    m->reason = r.reason;
-    return has_room();
-  }
-  void on_its_way(const Packet& p) {
-    MessageMark* m = p.id >= first_ ? known(p.id) : nullptr;
-    const Record* sent = recorder_.find(p.id);
-    if ((p.id >= first_ && !m) || !sent || !has_room()) return;
-    if (!m || m->how != MessageMark::End::beyond) m = &begin(p.id, *sent);
-    m->end = p.arrives;
-    m->how = MessageMark::End::on_its_way;
-  }
-  Marks result() && { return std::move(marks_); }
-
- private:
-  static constexpr std::uint32_t kNone = 0xffffffff;
-
-  MessageMark& begin(RecordId id, const Record& r) {
-    return marks_.messages.emplace_back(
-        MessageMark{id, kNoRecord, r.node, r.peer, r.time, r.time, r.label, MessageMark::End::beyond, r.reason});
-  }
-  MessageMark* known(RecordId sent) {
-    const std::size_t place = sent - first_;
-    if (place >= message_of_.size() || message_of_[place] == kNone) return nullptr;
-    return &marks_.messages[message_of_[place]];
-  }
-  /// Handles a message's end without a known send: a message dropped by its receiver's crash has the crash as its
-  /// cause, and the send record may have been discarded.
-  bool stray_end(RecordId id, const Record& r) {
-    const bool dropped = r.kind == RecordKind::dropped;
-    const NodeId at = dropped && r.reason != DropReason::cut && r.reason != DropReason::lost ? r.peer : r.node;
-    if (at != kNobody) marks_.events.push_back({id, at, r.kind, r.time, r.value});
-    return has_room();
-  }
-  bool has_room() {
-    marks_.whole = marks_.events.size() + marks_.messages.size() < most_;
-    return marks_.whole;
-  }
-
-  const Recorder& recorder_;
-  RecordId first_;
-  std::size_t most_;
-  std::vector<std::uint32_t> message_of_;  ///< for each send in the time window, its index in the messages
-  Marks marks_;
-};
-
-}  // namespace
-
-Marks gather_marks(const Timeline& timeline, const MessageReach& reach, Time from, Time to, std::size_t most) {
+bool gather_marks(const Timeline& timeline, const MessageReach& reach, Time from, Time to, std::size_t most,
+                  diagram::timeline::Content& content) {
   const Recorder& recorder = timeline.recorder();
-  const RecordId first = recorder.first_at(from);
-  const RecordId last = recorder.first_at(to + Time{1});
-  Gatherer gatherer(recorder, first, last, most);
-  recorder.for_each(first, last, [&](RecordId id, const Record& r) { return gatherer.take(id, r); });
-  reach.for_each_late(recorder, last, last, [&](RecordId id, const Record& r) { return gatherer.end(id, r); });
   const World& world = timeline.world();
-  if (timeline.at_live_edge() && world.packets_in_flight() <= most) {
-    world.for_each_packet([&](const Packet& p) {
-      if (p.id < last && p.arrives >= from) gatherer.on_its_way(p);
+  const RecordId last = recorder.first_at(to + Time{1});
+  std::multimap<RecordId, Arrow> arrows;
+  content.arrows.clear();
+  content.events.clear();
+  // A repeated message arrives twice, and has two arrows.
+  const auto open_arrow = [&](RecordId id, const Record& sent) -> Arrow& {
+    if (const auto after = arrows.upper_bound(id); after != arrows.begin())
+      if (Arrow& known = std::prev(after)->second; known.id == id && known.end == kNoRecord) return known;
+    Rng rng{id};
+    const bool has_way = index_of(sent.node) < world.nodes() && index_of(sent.peer) < world.nodes();
+    const Time due = sent.time + (has_way ? world.network().latency(sent.node, sent.peer, rng) : Duration{});
+    Arrow& arrow = arrows.emplace(id, Arrow{id, sent.node, sent.peer, sent.time, due, kForever, sent.label})->second;
+    if (const Value* message = recorder.message_of(id)) arrow.message = *message;
+    return arrow;
+  };
+  const auto take = [&](RecordId id, const Record& r) {
+    const bool ends = r.kind == RecordKind::delivered || r.kind == RecordKind::dropped;
+    // What a crash drops has the crash as its cause, and an old send may have been discarded.
+    const Record* sent = ends && r.cause != kNoRecord ? recorder.find(r.cause) : nullptr;
+    if (sent && sent->kind == RecordKind::sent) {
+      Arrow& arrow = open_arrow(r.cause, *sent);
+      arrow.end = id;
+      arrow.ended = r.time;
+      arrow.lost = r.kind == RecordKind::dropped ? r.reason : DropReason::none;
+    } else if (r.kind == RecordKind::sent) {
+      open_arrow(id, r);
+    } else if (is_shown(r.kind) && r.time <= to) {
+      auto& event = content.events.emplace_back(event_of(world, id, r));
+      const bool on_its_way = r.reason == DropReason::cut || r.reason == DropReason::lost;
+      if (r.kind == RecordKind::dropped && !on_its_way) event.node = r.peer;
+      if (const Operation* op = r.kind == RecordKind::completed ? find_operation(recorder, r.value) : nullptr)
+        event.tone = op->outcome == Outcome::ok ? Tone::good : op->outcome == Outcome::fail ? Tone::bad : Tone::waiting;
+    }
+    return arrows.size() + content.events.size() <= most;
+  };
+  recorder.for_each(recorder.first_at(from), last, take);
+  reach.for_each_late(recorder, last, last, take);
+  if (world.packets_in_flight() <= most)
+    world.for_each_packet([&](const Packet& packet) {
+      const Record* sent = packet.id < last && packet.arrives >= from ? recorder.find(packet.id) : nullptr;
+      if (!sent || sent->kind != RecordKind::sent) return;
+      const auto known = arrows.find(packet.id);
+      Arrow& arrow = known != arrows.end() ? known->second : open_arrow(packet.id, *sent);
+      arrow.due = packet.arrives;
+      if (packet.message) arrow.message = *packet.message;
     });
+  if (arrows.size() + content.events.size() > most) {
+    content.events.clear();
+    return false;
   }
-  return std::move(gatherer).result();
+  for (auto& [id, arrow] : arrows) content.arrows.push_back(std::move(arrow));
+  return true;
+}
+
+diagram::timeline::Density density_in(const EventDensity::Table& table, Time from, Time to,
+                                      std::pair<std::size_t, std::size_t> nodes) {
+  const auto bin_at = [&](Time at) {
+    return static_cast<std::size_t>(std::max(at - table.begin, Duration{}) / table.width);
+  };
+  diagram::timeline::Density density{table.width, {}};
+  for (std::size_t bin = bin_at(from); bin < table.bins() && bin <= bin_at(to); ++bin) {
+    std::int32_t crossing = 0;
+    for (std::size_t node = 0; node < std::min(nodes.second, table.nodes); ++node) {
+      const EventDensity::Cell& cell = table.bin(bin)[node];
+      crossing += cell.crossing;
+      if (node >= nodes.first && (cell.events > 0 || crossing > 0))
+        density.bins.push_back({node_id(node), table.begin + table.width * static_cast<std::int64_t>(bin), cell.events,
+                                cell.lost, static_cast<std::uint32_t>(std::max(0, crossing))});
+    }
+  }
+  return density;
 }
 
 }  // namespace netsplit

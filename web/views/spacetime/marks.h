@@ -1,49 +1,20 @@
 #pragma once
-#include <cstdint>
-#include <vector>
+#include <utility>
 
 #include "core/timeline/timeline.h"
+#include "web/model/diagram/timeline_content.h"
+#include "web/views/spacetime/event_density.h"
 #include "web/views/spacetime/message_reach.h"
 
 namespace netsplit {
 
-/// An event on a node's line.
-struct EventMark {
-  RecordId id = kNoRecord;
-  NodeId node = kNobody;
-  RecordKind kind{};
-  Time at{};
-  std::uint32_t value = 0;
-};
+/// Fills the content's arrows and events with the records of the stretch [from, to]. `reach` finds the messages that were on their way
+/// all through it, so the cost is that of what is found. With more than `most`, it leaves both empty and returns false.
+bool gather_marks(const Timeline& timeline, const MessageReach& reach, Time from, Time to, std::size_t most,
+                  diagram::timeline::Content& content);
 
-/// A message: a line from where it was sent to where it arrived or was dropped.
-struct MessageMark {
-  enum class End : std::uint8_t {
-    delivered,
-    dropped,
-    on_its_way,  ///< at the live edge, with the moment when it is due
-    beyond,      ///< nobody has simulated its arrival, and the moment looked at is not the live edge
-  };
-  RecordId sent = kNoRecord;
-  RecordId ended = kNoRecord;
-  NodeId from = kNobody;
-  NodeId to = kNobody;
-  Time begin{};
-  Time end{};
-  const Label* label = nullptr;
-  End how = End::beyond;
-  DropReason reason = DropReason::none;
-};
-
-/// All that has a mark in a stretch of time.
-struct Marks {
-  std::vector<EventMark> events;
-  std::vector<MessageMark> messages;
-  bool whole = true;  ///< false when there were too many
-};
-
-/// Reads the records of the stretch [from, to]; those of messages that were on their way all through it are found by
-/// `reach`. Costs what is found.
-Marks gather_marks(const Timeline& timeline, const MessageReach& reach, Time from, Time to, std::size_t most);
+/// The table's bins in the stretch, of the nodes [first, second).
+diagram::timeline::Density density_in(const EventDensity::Table& table, Time from, Time to,
+                                      std::pair<std::size_t, std::size_t> nodes);
 
 }  // namespace netsplit

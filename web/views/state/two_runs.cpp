@@ -256,6 +256,7 @@ std::vector<std::string> TwoRunsPane::lines() const {
     const auto side = [](const std::string& words) { return words.empty() ? std::string(tr("nothing")) : words; };
     out.push_back(trf("{}: here {}; there {}", format_moment(rows_[i].at), side(rows_[i].left), side(rows_[i].right)));
   }
+  out.insert(out.end(), lanes_.lines().begin(), lanes_.lines().end());
   return out;
 }
 

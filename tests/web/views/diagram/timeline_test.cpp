@@ -66,6 +66,20 @@ TEST_CASE("a message on a timeline shows the value and the stamp that it carries
   CHECK_THAT(easel.marks("from db to c1").back().words, ContainsSubstring("db:1"));
 }
 
+TEST_CASE("a timeline draws the cut of a snapshot through the moments at which states were recorded", "[full]") {
+  Easel easel;
+  easel.open(Easel::load("time/money_that_never_was"), DiagramKind::timeline);
+  easel.draw(ms(1300));
+  CHECK_THAT(easel.said(), ContainsSubstring("Snapshot 1: anna at 1.2 s, ben at 1.2 s, dora at 1.2 s."));
+  easel.draw(ms(4000), {900, 500});
+  CHECK_THAT(easel.said(), ContainsSubstring("Snapshot 2: anna at 3.2 s, ben at 3.2 s, carl at 3.5 s, dora at 3.2 s."));
+  CHECK(easel.marks("carl at 3.5 s: has 150").size() == 1);
+  CHECK(easel.unreadable().empty());
+  easel.open(Easel::load("time/money_that_never_was_cured"), DiagramKind::timeline);
+  easel.draw(ms(2500));
+  CHECK_THAT(easel.said(), ContainsSubstring("Snapshot 1: anna at 1 s, ben at 1.1 s"));
+}
+
 TEST_CASE("the tries of one call share a lane of a timeline") {
   Easel easel;
   easel.open_figure("course/jitter");

@@ -25,9 +25,9 @@ std::size_t operations_in(const Lanes& lanes) {
   return n;
 }
 
-std::size_t operations_in(const std::vector<Bar>& bars) {
+std::size_t operations_in(const std::vector<OperationGroup>& groups) {
   std::size_t n = 0;
-  for (const Bar& bar : bars) n += bar.count;
+  for (const OperationGroup& group : groups) n += group.count;
   return n;
 }
 
@@ -86,16 +86,37 @@ TEST_CASE("bars too short to be told apart are drawn as one that counts them") {
   const Lane& lane = lanes.lanes().front();
   const Recorder& recorder = run.timeline.recorder();
   const Time edge = run.timeline.furthest();
-  const auto small = bars_of(lane, recorder, {Time{}, edge, 0, 100}, edge);
-  CHECK(small.size() <= 100);
+  const auto small = groups_of(lane, recorder, Time{}, edge, edge / 33);
+  CHECK(small.size() <= 34);
   CHECK(operations_in(small) == lane.operations.size());
-  const auto large = bars_of(lane, recorder, {Time{}, edge, 0, 100'000}, edge);
+  const auto large = groups_of(lane, recorder, Time{}, edge, us(1));
   CHECK(large.size() == lane.operations.size());
   // Only what is in sight comes out.
-  const auto part = bars_of(lane, recorder, {ms(1000), ms(1100), 0, 100'000}, edge);
+  const auto part = groups_of(lane, recorder, ms(1000), ms(1100), us(1));
   REQUIRE_FALSE(part.empty());
   CHECK(part.size() < 20);
-  for (const Bar& bar : part) CHECK((bar.right >= 0 && bar.left <= 100'000));
+  for (const OperationGroup& group : part) CHECK((group.end >= ms(1000) && group.first->invoked <= ms(1100)));
+}
+
+TEST_CASE("a group counts those of its operations that did not end well") {
+  Played run("raft/leader_crash", ms(1000));
+  for (const char* server : {"s1", "s2", "s3"})
+    run.timeline.act(command::Crash{run.timeline.world().find(server), false});
+  run.timeline.seek(std::chrono::seconds{9});
+  Lanes lanes;
+  lanes.follow(run.timeline);
+  const Recorder& recorder = run.timeline.recorder();
+  const auto failures = std::ranges::count_if(recorder.operations(), [](const Operation& op) {
+    return op.outcome == Outcome::fail || op.outcome == Outcome::unknown;
+  });
+  REQUIRE(failures > 1);
+  for (const Duration least : {us(1), ms(700), ms(20'000)}) {
+    std::size_t counted = 0;
+    for (const Lane& lane : lanes.lanes())
+      for (const OperationGroup& group : groups_of(lane, recorder, Time{}, run.timeline.furthest(), least))
+        counted += group.failures;
+    CHECK(counted == static_cast<std::size_t>(failures));
+  }
 }
 
 }  // namespace netsplit::lanes_test

@@ -61,6 +61,18 @@ TEST_CASE("the diagram shows the run around the moment looked at") {
   CHECK(d.at("height") > 400);
 }
 
+TEST_CASE("the diagram follows the moment shown, and stays within the run however far it is panned") {
+  Diagram d;
+  d.desk.scrub_to(0.5f);
+  d.desk.rest();
+  CHECK(std::abs((std::stof(d.view("cursor")) - d.plot().min.x) / d.plot().width() - 0.72f) < 0.01f);
+  d.desk.click("spacetime.fit");
+  d.desk.click("spacetime.in");
+  for (int i = 0; i < 3; ++i)
+    d.desk.drag({d.plot().min.x + 30, d.plot().min.y + 4}, {d.plot().max.x - 30, d.plot().min.y + 4});
+  CHECK(d.at("from_ns") == 0);
+}
+
 TEST_CASE("the wheel zooms the diagram at the pointer and a drag pans it") {
   Diagram d;
   const Rect box = d.plot();
@@ -162,18 +174,21 @@ TEST_CASE("the diagram's cursor is dragged to another moment") {
 
 TEST_CASE("a crash is a span on its node's line, and stays one when the run goes on") {
   Diagram d;
-  CHECK(d.at("faults") == 0);
+  const auto has_crash = [&] { return d.desk.page.mirror.find("s1 is down from") != std::string::npos; };
+  CHECK_FALSE(has_crash());
   const Rect box = d.plot();
   d.desk.click(ImVec2{box.min.x - 14, box.min.y + 20});
   CHECK(selected(d.desk) == 1);
   d.desk.press(ImGuiKey_C);
   d.desk.arrive();
   CHECK(number(d.desk, "commands") == 1);
-  CHECK(d.at("faults") == 1);
+  d.desk.rest(60);
+  CHECK(has_crash());
   d.desk.press({ImGuiMod_Shift, ImGuiKey_RightArrow});
   d.desk.arrive();
   CHECK(d.desk.state("live") == "true");
-  CHECK(d.at("faults") == 1);
+  d.desk.rest(60);
+  CHECK(has_crash());
 }
 
 TEST_CASE("on a phone fingers tap events, and the diagram's switches lie below it") {

@@ -61,7 +61,7 @@ TEST_CASE("a press on the line where they part, and one on a row, go to those mo
   t.click("runs.row.0");
   t.arrive();
   CHECK(t.time() == 5'000'000'000);
-  const Rect lanes = t.widget("runs.lanes");
+  const Rect lanes = t.widget("runs.plot");
   t.click(ImVec2{lanes.min.x + lanes.width() * 0.1f, lanes.max.y - 3});
   t.arrive();
   CHECK(t.time() > 0);

@@ -46,6 +46,7 @@ Curve way_between(const Box& from, const Box& to, bool is_upper) {
 }  // namespace
 
 float Sheet::reach_of(const Row& row, float at) const {
+  if (row.reach.empty()) return 2;
   return row.reach[std::min(row.reach.size() - 1, static_cast<std::size_t>(std::max(0.0f, at - plot_.min.x)))];
 }
 
@@ -53,20 +54,23 @@ float Sheet::reach_of(const Row& row, float at) const {
 void Sheet::place_arrows() {
   constexpr std::ptrdiff_t kMostFromBefore = 400;
   if (!subject_.shows("messages")) return;
-  const std::vector<Arrow>& all = history_.arrows();
+  const std::vector<Arrow>& all = content_.arrows;
   const Time now = moment_.now;
-  const auto end = std::partition_point(all.begin(), all.end(), [&](const Arrow& a) { return a.sent <= now; });
+  const auto end = std::partition_point(all.begin(), all.end(), [&](const Arrow& a) { return a.sent <= until(); });
   const auto begin = std::partition_point(all.begin(), end, [&](const Arrow& a) { return a.sent < from_; });
   messages_ = static_cast<std::size_t>(end - begin);
   std::size_t stride = 1;
-  while (messages_ / stride > kMostDrawnArrows) stride *= 2;
-  for (auto arrow = begin - std::min(begin - all.begin(), kMostFromBefore); arrow != end; ++arrow) {
+  while (!camera_ && messages_ / stride > kMostDrawnArrows) stride *= 2;
+  for (auto arrow = camera_ ? all.begin() : begin - std::min(begin - all.begin(), kMostFromBefore); arrow != end;
+       ++arrow) {
     const bool lost = is_lost(*arrow, now);
     if (lost && arrow >= begin) ++lost_;
     if ((arrow->id * 0x9e3779b97f4a7c15ULL >> 40) % stride != 0 || arrow->ended < from_) continue;
     const Row* sender = row_of(arrow->from);
     const Row* receiver = row_of(arrow->to);
-    if (!sender || !receiver) continue;
+    if (!sender || !receiver || std::max(sender->y, receiver->y) < plot_.min.y ||
+        std::min(sender->y, receiver->y) > plot_.max.y)
+      continue;
     const bool never_left = lost && arrow->ended == arrow->sent;
     const bool ended = arrow->ended <= now && !never_left;
     const Time arrival = ended ? arrow->ended : std::max(arrow->due, never_left ? arrow->due : now);
@@ -80,33 +84,44 @@ void Sheet::place_arrows() {
   }
 }
 
+bool Sheet::is_crowded() const { return arrows_.size() > (camera_ ? kMostDrawnArrows : kMostClearArrows); }
+
+std::string Sheet::sentence_of(const PlacedArrow& placed) const {
+  const Arrow& arrow = *placed.arrow;
+  const std::string& words = content_.look(arrow).text;
+  std::string sentence =
+      trf("A message from {} to {}, sent at {}: {}.", name_of_line(arrow.from), name_of_line(arrow.to),
+          time_text(arrow.sent), words.empty() ? humanize(arrow.type->name) : words);
+  if (const std::string content =
+          !camera_ && is_crowded() ? "" : message_in_brief(arrow.message, moment_.world(), kLongestExplained);
+      !content.empty())
+    sentence += trf(" It carries: {}.", content);
+  if (placed.travels) return sentence;
+  return sentence + (arrow.lost != DropReason::none ? trf(" It is lost ({}).", humanize(name_of(arrow.lost)))
+                                                    : trf(" It took {}.", short_duration(arrow.ended - arrow.sent)));
+}
+
 void Sheet::paint_arrows() {
-  const bool crowded = arrows_.size() > kMostClearArrows;
+  const bool crowded = is_crowded();
   const ImU32 plain = canvas_.tint(canvas_.colours().muted, 0.62f);
   for (const PlacedArrow& placed : arrows_) {
     const Arrow& arrow = *placed.arrow;
-    const Look& look = history_.look(arrow);
-    const ImU32 ink = ink_of(look, plain);
+    const ImU32 ink = emphasised(ink_of(content_.look(arrow), plain), arrow.emphasis);
     const bool travels = placed.travels;
     const bool lost = !travels && arrow.lost != DropReason::none;
     const bool has_head = !lost && !travels && !crowded && distance(placed.from, placed.to) > 9;
-    canvas_.line(placed.from, placed.to,
-                 {crowded ? ink & 0x90ffffffU : ink, crowded || ink == plain ? 1.0f : 1.5f, false, has_head});
+    const float width = arrow.emphasis == Emphasis::strong ? 3 : crowded || ink == plain ? 1.0f : 1.5f;
+    canvas_.line(placed.from, placed.to, {crowded ? faded(ink, 0.565f) : ink, width, false, has_head});
     if (travels) canvas_.circle(placed.to, crowded ? 2 : 3.5f, {.fill = ink});
-    if (lost) canvas_.cross(placed.to, crowded ? 2.5f : 5, {canvas_.tone(Tone::bad), crowded ? 1.2f : 2.5f});
+    if (lost)
+      canvas_.cross(placed.to, crowded ? 2.5f : 5,
+                    {emphasised(canvas_.tone(Tone::bad), arrow.emphasis), crowded ? 1.2f : 2.5f});
     if (lost && !crowded) canvas_.reserve(box_around(placed.to, {12, 12}));
     const Point middle = lost ? placed.to : lerp(placed.from, placed.to, 0.5f);
     if (middle.x < plot_.min.x) continue;
-    std::string sentence =
-        trf("A message from {} to {}, sent at {}: {}.", moment_.name(arrow.from), moment_.name(arrow.to),
-            time_text(arrow.sent), look.text.empty() ? humanize(arrow.type->name) : look.text);
-    if (const std::string content = crowded ? "" : message_in_brief(arrow.message, moment_.world(), kLongestExplained);
-        !content.empty())
-      sentence += trf(" It carries: {}.", content);
-    if (lost) sentence += trf(" It is lost ({}).", humanize(name_of(arrow.lost)));
-    if (!lost && !travels) sentence += trf(" It took {}.", short_duration(arrow.ended - arrow.sent));
     canvas_.event(box_around(middle, {14, 14}), arrow.id);
-    canvas_.explain(box_around(middle, {14, 14}), std::move(sentence));
+    // With a camera there may be thousands, and `pick` explains the one that is pointed at.
+    if (!camera_) canvas_.explain(box_around(middle, {14, 14}), sentence_of(placed));
   }
 }
 
@@ -115,11 +130,11 @@ void Sheet::word_arrows() {
   constexpr float kLeastBetweenEqualWords = 170;
   if (arrows_.size() > kMostClearArrows || pitch_ < 24) return;
   const auto is_on_line = [&](Point at) {
-    return std::any_of(rows_.begin(), rows_.end(), [&](const Row& row) { return std::abs(row.y - at.y) < 7; });
+    return std::any_of(rows().begin(), rows().end(), [&](const Row& row) { return std::abs(row.y - at.y) < 7; });
   };
 
   const auto word = [&](const PlacedArrow& placed, const std::string& words) {
-    const Look& look = history_.look(*placed.arrow);
+    const Look& look = content_.look(*placed.arrow);
     const Point middle = lerp(placed.from, placed.to, 0.5f);
     if (middle.x < plot_.min.x || std::abs(placed.to.y - placed.from.y) < 8 ||
         was_written_near(words, middle, {kLeastBetweenEqualWords, 1.4f * pitch_}))
@@ -148,7 +163,8 @@ void Sheet::word_arrows() {
 
   for (const PlacedArrow& placed : arrows_) {
     const Arrow& arrow = *placed.arrow;
-    const std::string name = subject_.picture.messages.empty() ? humanize(arrow.type->name) : history_.look(arrow).text;
+    if (arrow.emphasis == Emphasis::faint) continue;
+    const std::string name = subject_.picture.messages.empty() ? humanize(arrow.type->name) : content_.look(arrow).text;
     const std::string content =
         subject_.shows("values") ? message_in_brief(arrow.message, moment_.world(), kLongestOnArrow) : "";
     if (content.empty() || !(word(placed, name + ": " + content) || word(placed, content))) word(placed, name);
@@ -168,7 +184,7 @@ void Sheet::paint_links(bool words) {
   if (!subject_.shows("contradictions")) return;
   std::size_t drawn = 0;
   std::string last_words;
-  for (auto link = history_.links().rbegin(); link != history_.links().rend() && drawn < kMostDrawnLinks; ++link) {
+  for (auto link = content_.links.rbegin(); link != content_.links.rend() && drawn < kMostDrawnLinks; ++link) {
     const bool is_bad = link->look.tone == Tone::bad;
     const std::optional<Box> to = is_in_view(link->at, link->at) ? box_of(link->to) : std::nullopt;
     if (!to || (is_bad && moment_.withholds)) continue;
@@ -186,7 +202,7 @@ void Sheet::paint_links(bool words) {
                              : from            ? tr("begins later, yet contradicts it")
                                                : tr("no order explains this");
     const Point middle = from ? way.at(0.5f) : to->centre();
-    const std::string sentence = trf("{} at {}: {}.", moment_.name(link->to.node), time_text(link->at), text);
+    const std::string sentence = trf("{} at {}: {}.", name_of_line(link->to.node), time_text(link->at), text);
     canvas_.explain(box_around(middle, {20, 20}), sentence);
     if (std::exchange(last_words, text) == text) continue;
     canvas_.say(sentence);
@@ -200,6 +216,42 @@ void Sheet::paint_links(bool words) {
       for (const float down : {0.0f, 11.0f, -11.0f, 18.0f, -18.0f, 28.0f, -28.0f})
         places.push_back(middle + Point{side * half, down});
     if (!write(places, text, type)) write(places, text, {ink, 12, true});
+  }
+}
+
+void Sheet::paint_paths(bool words) {
+  constexpr std::size_t kMostWordedPaths = 4;
+  std::size_t left = kMostWordedPaths;
+  for (auto path = content_.paths.rbegin(); path != content_.paths.rend() && subject_.shows("stamps"); ++path) {
+    std::vector<Point> points;
+    std::string moments;
+    Time first = kForever;
+    Time last{};
+    for (const auto& [node, at] : path->stops) {
+      const Row* row = at <= moment_.now ? row_of(node) : nullptr;
+      if (!row) continue;
+      points.push_back({x(at), row->y});
+      first = std::min(first, at);
+      last = std::max(last, at);
+      if (words && !path->look.text.empty())
+        moments += (moments.empty() ? "" : ", ") + trf("{} at {}", row->line->name, time_text(at));
+    }
+    if (points.empty() || !is_in_view(first, last)) continue;
+    const ImU32 ink = ink_of(path->look, canvas_.colours().text);
+    if (!words) {
+      canvas_.path(points, path->look.text.empty() ? Stroke{ink, 1} : Stroke{ink, 2, true});
+      for (const Point point : points) canvas_.circle(point, 3, {.fill = ink});
+    } else if (!moments.empty() && left > 0) {
+      --left;
+      const Type type{ink, 12, true};
+      const Point aside{canvas_.width_of(path->look.text, type) / 2 + 10, 0};
+      std::vector<Point> places;
+      for (std::size_t i = 1; i < points.size(); ++i)
+        for (const float side : {-1.0f, 1.0f}) places.push_back(lerp(points[i - 1], points[i], 0.5f) + aside * side);
+      const std::string sentence = fmt::format("{}: {}.", title_case(path->look.text), moments);
+      canvas_.explain(write(places, path->look.text, type).value_or(box_around(points.front(), {8, 8})), sentence);
+      canvas_.say(sentence);
+    }
   }
 }
 

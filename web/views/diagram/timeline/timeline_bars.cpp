@@ -30,16 +30,16 @@ std::string in_brief(const Value& value, const World& world) {
 }  // namespace
 
 void Sheet::place_bars() {
-  const std::vector<Bar>& all = history_.bars();
+  const std::vector<Bar>& all = content_.bars;
   const Time now = moment_.now;
   std::vector<std::size_t> lanes(rows_.size());
   auto i = static_cast<std::size_t>(
       std::partition_point(all.begin(), all.end(), [&](const Bar& bar) { return bar.begin <= now; }) - all.begin());
-  while (i-- > 0 && bars_.size() < kMostDrawnBars) {
+  while (i-- > 0 && (camera_ || bars_.size() < kMostDrawnBars)) {
     const Bar& bar = all[i];
-    const Row* row = bar.end > from_ || bar.begin >= from_ ? row_of(bar.node) : nullptr;
+    const Row* row = bar.end > from_ || bar.begin >= from_ ? row_in_sight(bar.node) : nullptr;
     if (!row || !subject_.shows(bar.kind == Bar::Kind::operation ? "operations" : "bars")) continue;
-    bars_[history_.first_bar() + i].bar = &bar;
+    bars_[content_.first_bar + i].bar = &bar;
     std::size_t& count = lanes[static_cast<std::size_t>(row - rows_.data())];
     count = std::max(count, bar.lane + 1);
   }
@@ -52,8 +52,9 @@ void Sheet::place_bars() {
     const float top = row.y - pitch * count / 2 + pitch * static_cast<float>(bar.lane);
     const float gap = count > 1 ? pitch / 5 : 0;
     const float left = std::max(x(bar.begin), plot_.min.x);
-    const float right = std::max(left + 2, x(std::min(bar.end, now)) - 0.5f);
+    const float right = std::max(left + 2, x(std::min(bar.end, until())) - 0.5f);
     placed.box = {{left, top + gap / 2}, {right, top + pitch - gap / 2}};
+    row.reach.resize(static_cast<std::size_t>(std::max(0.0f, plot_.size().x)) + 1, 2);
     const auto first = static_cast<std::size_t>(std::max(0.0f, left - plot_.min.x - 1));
     for (std::size_t at = first; at < row.reach.size() && static_cast<float>(at) <= right - plot_.min.x + 1; ++at)
       row.reach[at] = pitch * count / 2;
@@ -75,7 +76,7 @@ std::string Sheet::sentence_of(const Bar& bar) const {
     words = trf("try {} of a call to {}", bar.attempt, moment_.name(bar.peer));
   else if (words.empty())
     words = tr("an operation");
-  const std::string& name = moment_.name(bar.node);
+  const std::string& name = name_of_line(bar.node);
   if (bar.end > moment_.now) return trf("{}: {}, since {}.", name, words, time_text(bar.begin));
   return trf("{}: {}, from {}, for {}.", name, words, time_text(bar.begin), short_duration(bar.end - bar.begin)) +
          (bar.outcome == Outcome::fail      ? tr(" It failed.")
@@ -90,7 +91,8 @@ ImU32 Sheet::ink_of(const Bar& bar) {
   const ImU32 usual = failed             ? canvas_.tone(Tone::waiting)
                       : is_call && ended ? canvas_.tone(Tone::good)
                                          : canvas_.colours().muted;
-  return ink_of(look_now(bar), usual);
+  const ImU32 ink = ink_of(look_now(bar), usual);
+  return bar.emphasis == Emphasis::faint ? canvas_.tint(ink, 0.35f) : ink;
 }
 
 /// An operation is filled only with the hue of its value, so that long ones do not outweigh the rest.
@@ -113,12 +115,28 @@ void Sheet::paint_bars() {
     const bool has_answer = ended && bar.outcome != Outcome::unknown;
     if (!is_hollow(bar) || is_thin)
       canvas_.box(box, {.fill = is_hollow(bar) && !has_answer ? canvas_.tint(ink, 0.5f) : ink,
-                        .corner = box.size().y < 14 ? 1.5f : 5.0f});
+                        .corner = camera_             ? 0
+                                  : box.size().y < 14 ? 1.5f
+                                                      : 5.0f});
     else
       canvas_.box(box, {canvas_.tint(ink, has_answer ? 0.17f : 0.06f), ink, 1.3f, ended && !has_answer,
                         box.size().y < 14 ? 1.5f : 5.0f});
-    canvas_.explain(box, sentence_of(bar));
+    if (bar.emphasis == Emphasis::strong) canvas_.box(box.grown(2), {.line = canvas_.colours().accent, .width = 2});
+    if (!camera_) canvas_.explain(box, sentence_of(bar));
   }
+}
+
+/// Where lanes are crowded, words keep away from other bars, to which they would seem to belong. Failing that, they are cut.
+void Sheet::word_beside_in_lane(const Box& bar, std::string_view words, Type type) {
+  constexpr float kApart = 18;
+  const float half = canvas_.width_of(words, type) / 2;
+  for (const float side : {1.0f, -1.0f}) {
+    const Point at = bar.centre() + Point{side * (bar.size().x / 2 + half + 6), 0};
+    const Box space = box_around(at + Point{side * kApart / 2, 0}, {2 * half + kApart, 10});
+    if (space.min.x >= plot_.min.x - kApart && canvas_.is_free(space) && write(std::array{at}, words, type)) return;
+  }
+  type.align = Type::Align::left;
+  if (bar.size().x > 40) canvas_.name_in({bar.min + Point{4, 0}, bar.max - Point{4, 0}}, words, type);
 }
 
 /// First the words that fit into their bars, and later the others, beside them.
@@ -127,9 +145,13 @@ void Sheet::word_bars(bool inside) {
     const Bar& bar = *placed.bar;
     if (placed.is_worded || (bar.kind == Bar::Kind::operation && placed.box.size().y < 10)) continue;
     const std::string words = words_of(bar);
+    if (words.empty()) continue;
     const Box space{placed.box.min + Point{2, 0}, placed.box.max - Point{2, 0}};
     Type type{ink_of(bar), 12, true, Type::Align::centre};
-    if (!inside && (subject_.spec.timeline || bars_.size() <= rows_.size() * 3)) write_beside(placed.box, words, type);
+    if (!inside && camera_)
+      word_beside_in_lane(placed.box, words, type);
+    else if (!inside && (subject_.spec.timeline || bars_.size() <= rows_.size() * 3))
+      write_beside(placed.box, words, type);
     if (!inside || space.size().y < 12) continue;
     if (!canvas_.is_narrow() && space.size().y >= 18 && canvas_.width_of(words, {0, 14, true}) < space.size().x)
       type.size = 14;
@@ -171,13 +193,13 @@ void Sheet::paint_interval(const Stamp& stamp, const Row& row, ImU32 ink) {
   if (x(latest) <= plot_.max.x) canvas_.line({box.max.x, box.min.y}, box.max, {ink, 3.5f});
   canvas_.reserve({{box.max.x - 2, box.min.y}, {box.max.x + 2, box.max.y}});
   canvas_.explain(box, trf("At {}, {} only knows that the time is between {} and {}.", time_text(stamp.at),
-                           moment_.name(row.node), time_text(earliest), time_text(latest)));
+                           row.line->name, time_text(earliest), time_text(latest)));
 }
 
 std::vector<const Stamp*> Sheet::stamps_in_view() const {
   std::vector<const Stamp*> shown;
-  for (const Stamp& stamp : history_.stamps())
-    if (is_in_view(stamp.at, stamp.at) && (stamp.node == kNobody || row_of(stamp.node)) &&
+  for (const Stamp& stamp : content_.stamps)
+    if (is_in_view(stamp.at, stamp.at) && (stamp.node == kNobody || row_in_sight(stamp.node)) &&
         (stamp.gives_away ? !moment_.withholds && subject_.shows("contradictions") : subject_.shows("stamps")))
       shown.push_back(&stamp);
   shown.erase(shown.begin(), shown.end() - static_cast<std::ptrdiff_t>(std::min(shown.size(), kMostDrawnStamps)));
@@ -206,15 +228,19 @@ void Sheet::word_stamp(const Stamp& stamp, bool is_told) {
   // Stamps face away from the middle, where the messages are.
   const float off = !row ? 10 : stamp.interval ? row->half + 13 : std::max(17.0f, reach_of(*row, at.x) + 10);
   const float away = at.y <= plot_.centre().y ? -off : off;
-  const std::array places{at + Point{0, away},       at + Point{aside, away},  at + Point{-aside, away},
-                          at + Point{0, -away},      at + Point{aside, -away}, at + Point{-aside, -away},
-                          at + Point{aside + 16, 0}, at - Point{aside + 16, 0}};
+  const std::array places{at + Point{0, away},
+                          at + Point{aside, away},
+                          at + Point{-aside, away},
+                          at + Point{0, -away},
+                          at + Point{aside, -away},
+                          at + Point{-aside, -away},
+                          at + Point{aside + 16, row ? 0 : off},
+                          at - Point{aside + 16, 0}};
   const bool repeats = stamp.gives_away && was_written_near(words, at, plot_.size());
   const Box box = write(places, repeats ? "" : words, type, ink).value_or(box_around(at, {12, 12}));
-  std::string sentence =
-      !stamp.detail.empty()
-          ? trf("At {}, the claim {} is broken: {}.", time_text(stamp.at), words, stamp.detail)
-          : trf("{} at {}: {}.", row ? moment_.name(row->node) : tr("The run"), time_text(stamp.at), words);
+  std::string sentence = !stamp.detail.empty()
+                             ? trf("At {}, the claim {} is broken: {}.", time_text(stamp.at), words, stamp.detail)
+                             : trf("{} at {}: {}.", row ? row->line->name : tr("The run"), time_text(stamp.at), words);
   if (is_told) canvas_.say(sentence);
   canvas_.explain(box, std::move(sentence));
   if (!stamp.interval || !row) return;

@@ -1,5 +1,6 @@
 #include "web/views/diagram/timeline/timeline_diagram.h"
 
+#include "web/model/diagram/timeline_history.h"
 #include "web/views/diagram/timeline/timeline_sheet.h"
 
 namespace netsplit::diagram {
@@ -14,7 +15,7 @@ class TimelineDiagram final : public Primitive {
     history_.observe(step, nodes_);
   }
   void paint(const Moment& moment, Canvas& canvas) const override {
-    timeline::Sheet(subject_, history_, nodes_, moment, canvas).paint();
+    timeline::Sheet(subject_, history_.content(), nodes_, moment, canvas).paint();
   }
 
  private:

@@ -12,7 +12,8 @@ namespace {
 /// Calls visit(value, begin, end) for the last stretches of the track between the two moments.
 template <class T, class Visit>
 void for_each_stretch(const Track<T>& track, Time from, Time now, Visit visit) {
-  constexpr std::size_t kMostStretches = 200;
+  constexpr std::size_t kMostStretches = 400;
+  if (now < from) return;
   const auto past = track.until(now);
   const std::size_t begun = track.until(from).size();
   for (std::size_t i = std::max({begun, std::size_t{1}, past.size() - std::min(past.size(), kMostStretches)}) - 1;
@@ -20,12 +21,20 @@ void for_each_stretch(const Track<T>& track, Time from, Time now, Visit visit) {
     visit(past[i].value, std::max(from, past[i].at), i + 1 < past.size() ? past[i + 1].at : now);
 }
 
+/// When the value of this moment began and ended, also beyond the view. REQUIRES: the track has a value then.
+template <class T>
+std::pair<Time, Time> whole_stretch(const Track<T>& track, Time at, Time now) {
+  const auto past = track.until(now);
+  const std::size_t next = track.until(at).size();
+  return {past[next - 1].at, next < past.size() ? past[next].at : now};
+}
+
 }  // namespace
 
 /// The picture's group, or else the region.
 std::string Sheet::place_of(const Row& row, Time at) const {
   for (const LessonPicture::Group& group : subject_.picture.groups)
-    if (!group.name.empty() && std::count(group.nodes.begin(), group.nodes.end(), moment_.name(row.node)) > 0)
+    if (!group.name.empty() && std::count(group.nodes.begin(), group.nodes.end(), row.line->name) > 0)
       return group.name;
   return row.line->region.at_or(at, {});
 }
@@ -41,8 +50,8 @@ void Sheet::paint_borders(const Row& upper, const Row& lower, bool words) {
     const Box band{{x(begin), y - half}, {end == moment_.now ? plot_.max.x : x(end), y + half}};
     if (!words) {
       canvas_.box(band, {.fill = canvas_.tint(canvas_.hue(0), 0.11f), .corner = 2});
-      return canvas_.explain(
-          band, trf("{} is in {}, and {} is in {}.", moment_.name(upper.node), above, moment_.name(lower.node), below));
+      return canvas_.explain(band,
+                             trf("{} is in {}, and {} is in {}.", upper.line->name, above, lower.line->name, below));
     }
     for (const float side : {-1.0f, 1.0f}) {
       const std::string& name = side < 0 ? above : below;
@@ -55,7 +64,7 @@ void Sheet::paint_borders(const Row& upper, const Row& lower, bool words) {
             name, type);
     }
   };
-  for_each_stretch(upper.line->region, from_, moment_.now, [&](const std::string&, Time first, Time last) {
+  for_each_stretch(upper.line->region, from_, until(), [&](const std::string&, Time first, Time last) {
     for_each_stretch(lower.line->region, first, last,
                      [&](const std::string&, Time begin, Time end) { paint(begin, end); });
   });
@@ -63,19 +72,20 @@ void Sheet::paint_borders(const Row& upper, const Row& lower, bool words) {
 
 void Sheet::paint_line(const Row& row) {
   const Palette& colours = canvas_.colours();
-  const std::string& name = moment_.name(row.node);
-  if (!row.line->has_calls) {
+  const std::string& name = row.line->name;
+  if (!row.line->has_calls && !row.line->is_heading) {
     canvas_.line({x(moment_.now), row.y}, {plot_.max.x, row.y}, {colours.hairline, 1});
     canvas_.line({plot_.min.x, row.y}, {x(moment_.now), row.y}, {colours.faint, 1.5f});
   }
-  for_each_stretch(row.line->cut_from, from_, moment_.now, [&](const std::string& names, Time begin, Time end) {
+  for_each_stretch(row.line->cut_from, from_, until(), [&](const std::string& names, Time begin, Time end) {
     if (names.empty()) return;
     const Box strip{{x(begin), row.y - 6}, {x(end), row.y + 6}};
     canvas_.box(strip, {0, canvas_.tone(Tone::waiting), 1, true, 2});
-    canvas_.explain(strip, trf("From {}, {} cannot reach {}.", time_text(begin), name, names));
+    const Time since = whole_stretch(row.line->cut_from, begin, moment_.now).first;
+    canvas_.explain(strip, trf("From {}, {} cannot reach {}.", time_text(since), name, names));
   });
   if (!subject_.shows("values")) return;
-  for_each_stretch(row.line->value, from_, moment_.now, [&](const Look& value, Time begin, Time end) {
+  for_each_stretch(row.line->value, from_, until(), [&](const Look& value, Time begin, Time end) {
     if (value.text.empty()) return;
     const Box strip{{x(begin), row.y - 2.5f}, {x(end), row.y + 2.5f}};
     if (value.hues[1] == Look::kNoHue) {
@@ -86,14 +96,15 @@ void Sheet::paint_line(const Row& row) {
       canvas_.box({strip.min + Point{0, 3}, strip.max + Point{0, 3}}, {.fill = ink_of(second, 0), .corner = 1});
     }
     canvas_.reserve(strip);
-    canvas_.explain(strip.grown(2), trf("{} from {}: {}", name, time_text(begin), value.text));
+    const Time since = whole_stretch(row.line->value, begin, moment_.now).first;
+    canvas_.explain(strip.grown(2), trf("{} from {}: {}", name, time_text(since), value.text));
   });
 }
 
 void Sheet::paint_faults(const Row& row) {
   const Palette& colours = canvas_.colours();
   const float half = std::min(row.half, 11.0f);
-  for_each_stretch(row.line->state, from_, moment_.now, [&](HostState state, Time begin, Time end) {
+  for_each_stretch(row.line->state, from_, until(), [&](HostState state, Time begin, Time end) {
     if (state != HostState::paused && !is_off(state)) return;
     const Box box{{x(begin), row.y - half}, {std::max(x(end), x(begin) + 2), row.y + half}};
     if (state == HostState::absent)
@@ -107,32 +118,36 @@ void Sheet::paint_faults(const Row& row) {
       canvas_.line({at, box.min.y}, {at - 2 * half, box.max.y}, {canvas_.tint(ink, 0.35f), 1});
     }
     canvas_.unclip();
-    const std::string length = short_duration(end - begin);
     const std::string words = paused ? tr("frozen") : tr("crashed");
     const Type type{paused ? colours.text : ink, 12, true, Type::Align::centre};
     const Box space{box.min + Point{3, 0}, box.max - Point{3, 0}};
     if (!canvas_.text_in(space, words, type) && !paused && box.size().x > 10)
       canvas_.cross(box.centre(), 3, {ink, 1.5f});
     canvas_.reserve(box);
-    canvas_.explain(box, trf("{} is {} from {}, for {}.", moment_.name(row.node), paused ? tr("frozen") : tr("down"),
-                             time_text(begin), length));
+    const auto [since, till] = whole_stretch(row.line->state, begin, moment_.now);
+    const std::string sentence = trf("{} is {} from {}, for {}.", row.line->name, paused ? tr("frozen") : tr("down"),
+                                     time_text(since), short_duration(till - since));
+    canvas_.explain(box, sentence);
+    if (camera_ && since <= moment_.world().now() && moment_.world().now() <= till) canvas_.say(sentence);
   });
 }
 
 void Sheet::word_line(const Row& row) {
-  for_each_stretch(row.line->cut_from, from_, moment_.now, [&](const std::string& names, Time begin, Time end) {
+  for_each_stretch(row.line->cut_from, from_, until(), [&](const std::string& names, Time begin, Time end) {
     const float at = (x(begin) + x(end)) / 2;
+    // Between close rows, the words could belong to either.
+    const float off = camera_ && pitch_ < 36 ? 0 : 14;
     if (!names.empty())
-      write(std::array{Point{at, row.y + 14}, Point{at, row.y - 14}}, trf("cannot reach {}", names),
+      write(std::array{Point{at, row.y + off}, Point{at, row.y - off}}, trf("cannot reach {}", names),
             {canvas_.tone(Tone::waiting), 12});
   });
   if (!subject_.shows("values")) return;
-  for_each_stretch(row.line->value, from_, moment_.now, [&](const Look& value, Time begin, Time end) {
+  for_each_stretch(row.line->value, from_, until(), [&](const Look& value, Time begin, Time end) {
     const Type type{ink_of(value, canvas_.colours().muted), 12, true};
     const float half = canvas_.width_of(value.text, type) / 2 + 2;
-    if (x(end) - x(begin) < half && end != moment_.now) return;
+    if (x(end) - x(begin) < half && end != until()) return;
     // The last value is named where its line ends, since that is the outcome.
-    const bool is_outcome = end == moment_.now && moment_.now >= to_ && begin > from_;
+    const bool is_outcome = !camera_ && end == moment_.now && moment_.now >= to_ && begin > from_;
     const float first = is_outcome ? x(end) - half : x(begin) + half + 2;
     const float second = is_outcome ? x(begin) + half + 2 : (x(begin) + x(end)) / 2;
     const float off = value.hues[1] == Look::kNoHue ? 11 : 14;
@@ -146,7 +161,7 @@ void Sheet::word_line(const Row& row) {
 void Sheet::word_clock(const Row& row) {
   if (!subject_.shows("dials")) return;
   const bool is_upper = row.y < plot_.centre().y;
-  for (Time at = (from_ + tick_ - Duration{1}) / tick_ * tick_; at <= moment_.now; at += tick_) {
+  for (Time at = (from_ + tick_ - Duration{1}) / tick_ * tick_; at <= until(); at += tick_) {
     const Duration* error = row.line->clock_error.at(at);
     if (!error) continue;
     const float side = is_upper ? -1 : 1;
@@ -162,7 +177,7 @@ void Sheet::word_clock(const Row& row) {
     canvas_.reserve(box_around(dial, {12, 12}));
     write(std::array{dial + Point{width / 2 + 9, 0}}, reading, type);
     canvas_.explain({dial - Point{7, 7}, dial + Point{width + 10, 7}},
-                    trf("At {}, the clock of {} shows {}.", time_text(at), moment_.name(row.node), reading));
+                    trf("At {}, the clock of {} shows {}.", time_text(at), row.line->name, reading));
   }
 }
 

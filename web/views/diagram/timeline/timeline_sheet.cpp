@@ -4,25 +4,18 @@
 #include <array>
 #include <cmath>
 
+#include "web/base/time_axis.h"
 #include "web/base/words.h"
 #include "web/views/diagram/node_marks.h"
 
 namespace netsplit::diagram::timeline {
 namespace {
 
-constexpr float kAxisHeight = 16;
 constexpr float kLeastPitch = 14;
 /// Of bars and of stamps, in the description.
 constexpr std::size_t kMostTold = 4;
 /// A row of calls is so many plain rows high.
 constexpr float kRowsForCalls = 4;
-
-/// The shortest of 1, 2 and 5 times a power of ten that is at least so long.
-Duration round_step(Duration least) {
-  for (Duration power = us(1);; power *= 10)
-    for (const int factor : {1, 2, 5})
-      if (power * factor >= least) return power * factor;
-}
 
 /// Takes turns among the roles, so that each is seen. The order stays.
 void thin_rows(std::vector<Row>& rows, const World& world, std::size_t most) {
@@ -36,9 +29,15 @@ void thin_rows(std::vector<Row>& rows, const World& world, std::size_t most) {
 
 }  // namespace
 
-Sheet::Sheet(const Subject& subject, const History& history, std::span<const NodeId> nodes, const Moment& moment,
-             Canvas& canvas)
-    : subject_(subject), history_(history), moment_(moment), canvas_(canvas), from_(moment.from), to_(moment.to) {
+Sheet::Sheet(const Subject& subject, const Content& content, std::span<const NodeId> nodes, const Moment& moment,
+             Canvas& canvas, const Camera* camera)
+    : subject_(subject),
+      content_(content),
+      moment_(moment),
+      canvas_(canvas),
+      camera_(camera),
+      from_(moment.from),
+      to_(moment.to) {
   choose_rows(nodes);
   choose_stretch();
 }
@@ -48,54 +47,63 @@ void Sheet::choose_stretch() {
   constexpr float kPixelsPerMessage = 3;
   constexpr float kPixelsPerTick = 64;
   if (subject_.spec.to)
-    moment_.now = std::min(moment_.now, std::max(to_, history_.last_news(moment_.now) + (to_ - from_) / 32));
+    moment_.now =
+        std::min(moment_.now, std::max(to_, content_.news.at_or(moment_.now, moment_.now) + (to_ - from_) / 32));
   const Time now = moment_.now;
   const auto sent_until = [&](Time at) {
-    const std::vector<Arrow>& all = history_.arrows();
+    const std::vector<Arrow>& all = content_.arrows;
     return std::partition_point(all.begin(), all.end(), [&](const Arrow& a) { return a.sent <= at; }) - all.begin();
   };
   Duration span = to_ - from_;
-  if (!subject_.spec.from && !subject_.spec.to && subject_.shows("messages")) {
+  if (!camera_ && !subject_.spec.from && !subject_.spec.to && subject_.shows("messages")) {
     const auto most = static_cast<std::ptrdiff_t>(plot_.size().x / kPixelsPerMessage);
     // Counted from the last message, so that a burst stays readable while it scrolls away.
     const std::ptrdiff_t sent = sent_until(now);
-    const Time last = sent > 0 ? history_.arrows()[static_cast<std::size_t>(sent - 1)].sent : now;
+    const Time last = sent > 0 ? content_.arrows[static_cast<std::size_t>(sent - 1)].sent : now;
     while (span > ms(2) && span > (now - last) * 4 && sent - sent_until(std::max(from_, last - span)) > most) span /= 2;
   }
-  from_ = std::clamp(from_, now - span, now);
+  if (!camera_) from_ = std::clamp(from_, now - span, now);
   to_ = from_ + span;
-  tick_ = round_step(span / std::max(1, static_cast<int>(plot_.size().x / kPixelsPerTick)));
+  tick_ = tick_step(span, static_cast<int>(plot_.size().x / kPixelsPerTick));
 }
 
 void Sheet::choose_rows(std::span<const NodeId> nodes) {
   const Box& room = canvas_.room();
   for (const NodeId node : nodes) {
-    const Line* line = history_.line(node);
+    const Line* line = content_.line(node);
     const auto states = line->state.until(moment_.now);
-    if (states.size() > 1 || (!states.empty() && states.front().value != HostState::absent))
+    if (camera_ || states.size() > 1 || (!states.empty() && states.front().value != HostState::absent))
       rows_.push_back({node, line});
   }
   const float height = room.size().y - kAxisHeight;
   const auto most = static_cast<std::size_t>(std::max(1.0f, height / kLeastPitch));
-  rows_left_out_ = rows_.size() - std::min(rows_.size(), most);
-  if (rows_left_out_ > 0) thin_rows(rows_, moment_.world(), most);
+  const std::size_t all = rows_.size();
+  if (!camera_ && all > most) thin_rows(rows_, moment_.world(), most);
   float widest = 0;
   float weights = 0;
   for (const Row& row : rows_) {
-    widest = std::max(widest, canvas_.width_of(moment_.name(row.node), {0, canvas_.is_narrow() ? 12 : 14, true}));
+    if (!row.line->is_heading)
+      widest = std::max(widest, canvas_.width_of(row.line->name, {0, canvas_.is_narrow() ? 12 : 14, true}));
     weights += row.line->has_calls ? kRowsForCalls : 1;
   }
   const float names = std::min(widest + (canvas_.is_narrow() ? 8.0f : 34.0f), room.size().x / 3);
   plot_ = {{std::round(room.min.x + names), room.min.y}, {room.max.x - 4, room.min.y + height}};
   pitch_ = height / std::max(1.0f, weights);
-  float top = room.min.y;
+  if (camera_) pitch_ = std::clamp(pitch_, camera_->least_pitch, camera_->most_pitch);
+  float top = room.min.y - (camera_ ? camera_->scroll : 0);
+  by_line_.resize(content_.lines.size());
   for (Row& row : rows_) {
     const float own = pitch_ * (row.line->has_calls ? kRowsForCalls : 1);
     row.y = std::round(top + own / 2);
     row.half = row.line->has_calls ? own / 2 - 2 : std::clamp(std::floor(pitch_ * 0.3f), 5.0f, 11.0f);
-    row.reach.assign(static_cast<std::size_t>(std::max(0.0f, plot_.size().x)) + 1, 2);
     top += own;
+    by_line_[index_of(row.node)] = &row;
+    // A row is in sight while its name is.
+    if (camera_ && row.y - kLeastPitch / 2 < plot_.min.y) ++first_row_;
+    if (!camera_ || row.y + kLeastPitch / 2 <= plot_.max.y) ++end_row_;
   }
+  end_row_ = std::max(first_row_, end_row_);
+  rows_left_out_ = all - rows().size();
 }
 
 float Sheet::x(Time at) const {
@@ -106,15 +114,20 @@ float Sheet::x(Time at) const {
 }
 
 const Row* Sheet::row_of(NodeId node) const {
-  const auto found = std::find_if(rows_.begin(), rows_.end(), [&](const Row& row) { return row.node == node; });
-  return found == rows_.end() ? nullptr : &*found;
+  return index_of(node) < by_line_.size() ? by_line_[index_of(node)] : nullptr;
+}
+
+const Row* Sheet::row_in_sight(NodeId node) const {
+  const Row* row = row_of(node);
+  return row && row >= rows_.data() + first_row_ && row < rows_.data() + end_row_ ? row : nullptr;
 }
 
 /// A value's hue comes before a tone, so that one value looks the same everywhere.
 ImU32 Sheet::ink_of(const Look& look, ImU32 otherwise) {
+  if (look.colour) return look.colour;
   if (look.hues[0] != Look::kNoHue && subject_.shows("values")) {
     const auto hue = static_cast<std::size_t>(look.hues[0]);
-    return canvas_.hue(hue, history_.values()[hue]);
+    return canvas_.hue(hue, content_.values[hue]);
   }
   const bool plain = look.tone == Tone::plain || (look.tone == Tone::bad && moment_.withholds);
   return plain ? otherwise : canvas_.tone(look.tone);
@@ -170,7 +183,8 @@ void Sheet::paint_axis() {
   const Palette& colours = canvas_.colours();
   const float y = plot_.max.y + kAxisHeight - 7;
   if (rows_left_out_ > 0)
-    canvas_.label({canvas_.room().min.x, y}, trf("+{} nodes", rows_left_out_), {colours.muted, 12});
+    canvas_.label({canvas_.room().min.x, y},
+                  camera_ ? trf("+{} more", rows_left_out_) : trf("+{} nodes", rows_left_out_), {colours.muted, 12});
   for (Time at = (from_ + tick_ - Duration{1}) / tick_ * tick_; at <= to_; at += tick_) {
     canvas_.line({x(at), plot_.max.y - 2}, {x(at), plot_.max.y + 2}, {colours.faint, 1});
     canvas_.label({x(at), y}, time_text(at), {colours.muted, 12, false, Type::Align::centre});
@@ -178,63 +192,81 @@ void Sheet::paint_axis() {
   canvas_.line({plot_.min.x, plot_.max.y}, plot_.max, {colours.hairline, 1});
   canvas_.time_axis({plot_.min, {plot_.max.x, canvas_.room().max.y}}, from_, to_);
   canvas_.explain({{plot_.min.x, plot_.max.y}, canvas_.room().max}, tr("Time runs to the right. Drag to move it."));
-  if (moment_.now < to_) canvas_.line({x(moment_.now), plot_.min.y}, {x(moment_.now), plot_.max.y}, {colours.faint, 1});
+  if (!camera_ && moment_.now < to_)
+    canvas_.line({x(moment_.now), plot_.min.y}, {x(moment_.now), plot_.max.y}, {colours.faint, 1});
 }
 
 void Sheet::paint_names() {
-  for (const Row& row : rows_) {
-    const NodeLook look = look_of(moment_, subject_, row.node);
+  for (const Row& row : rows()) {
+    const Line& line = *row.line;
     const float half = std::min(pitch_ / 2, 14.0f);
+    if (line.is_heading) {
+      const Box box{{canvas_.room().min.x, row.y - half}, {plot_.max.x, row.y + half}};
+      canvas_.line(box.min, {box.max.x, box.min.y}, {canvas_.colours().hairline, 1});
+      canvas_.name_in(box, line.name, {0, 14, true});
+      continue;
+    }
+    const NodeLook look = line.host == kNobody ? NodeLook{line.name, {}} : look_of(moment_, subject_, line.host);
     const Box box{{canvas_.room().min.x, row.y - half}, {plot_.min.x - 4, row.y + half}};
     const ImU32 ink = look.down || subject_.picture.dims(look.name) ? canvas_.colours().muted : canvas_.colours().text;
     const float icon = canvas_.is_narrow() ? 0 : 24;
     if (icon > 0 && look.icon)
       canvas_.icon({box.min.x + 9, row.y}, std::min(16.0f, pitch_ - 2), canvas_.colours().muted, look.icon);
-    canvas_.name_in({box.min + Point{icon, 0}, box.max}, look.name, {ink, icon > 0 ? 14 : 12, true});
-    canvas_.node(box, row.node);
+    canvas_.name_in({box.min + Point{icon, 0}, box.max}, line.name, {ink, icon > 0 ? 14 : 12, true});
+    if (line.host != kNobody) canvas_.node(box, line.host);
     canvas_.explain(box, look.status.empty() ? look.name + "." : fmt::format("{}: {}.", look.name, look.status));
   }
 }
 
-void Sheet::describe() {
-  canvas_.say(trf("A timeline of {} nodes, from {} to {}. Messages sent: {}. Lost: {}.", rows_.size(), time_text(from_),
-                  time_text(moment_.now), messages_, lost_));
-
-  std::size_t left = bars_.size();
-  for (const auto& [number, placed] : bars_)
-    if (left-- <= kMostTold) canvas_.say(sentence_of(*placed.bar));
-}
-
 void Sheet::paint() {
-  if (rows_.empty() || moment_.now < history_.kept_from()) {
+  if (rows_.empty() || moment_.now < content_.kept_from) {
     canvas_.name_in(canvas_.room(),
                     rows_.empty() ? tr("There are no nodes to draw.") : tr("This is too long ago to draw."),
                     {canvas_.colours().muted, 14, false, Type::Align::centre});
     return canvas_.say(tr("The timeline is empty."));
   }
+  paint_frame();
+  canvas_.say(trf("A timeline of {} nodes, from {} to {}. Messages sent: {}. Lost: {}.", rows_.size(), time_text(from_),
+                  time_text(moment_.now), messages_, lost_));
+  paint_shapes();
+  paint_words();
+}
+
+void Sheet::paint_frame() {
   place_bars();
   place_arrows();
-  describe();
-  for (std::size_t i = 1; i < rows_.size(); ++i) paint_borders(rows_[i - 1], rows_[i], false);
+  for (std::size_t i = 1; i < rows().size(); ++i) paint_borders(rows()[i - 1], rows()[i], false);
   paint_axis();
   paint_names();
+}
+
+void Sheet::paint_shapes() {
   canvas_.clip({plot_.min - Point{1, 4}, plot_.max + Point{4, 0}});
-  for (const Row& row : rows_) paint_line(row);
+  for (const Row& row : rows()) paint_line(row);
   paint_arrows();
   paint_bars();
-  for (const Row& row : rows_) paint_faults(row);
+  for (const Row& row : rows()) paint_faults(row);
   paint_links(false);
+  paint_paths(false);
   canvas_.unclip();
+}
+
+void Sheet::paint_words() {
+  std::size_t left = bars_.size();
+  for (const auto& [number, placed] : bars_)
+    if (left-- <= kMostTold && (!camera_ || !words_of(*placed.bar).empty())) canvas_.say(sentence_of(*placed.bar));
   const std::vector<const Stamp*> stamps = stamps_in_view();
   for (const Stamp* stamp : stamps) paint_stamp(*stamp);
   word_bars(true);
+  if (camera_) word_bars(false);  // There, the bars are the subject.
   for (std::size_t i = 0; i < stamps.size(); ++i) word_stamp(*stamps[i], i + kMostTold >= stamps.size());
   paint_links(true);
-  word_bars(false);
+  paint_paths(true);
+  if (!camera_) word_bars(false);
   word_waits();
-  for (const Row& row : rows_) word_line(row);
-  for (const Row& row : rows_) word_clock(row);
-  for (std::size_t i = 1; i < rows_.size(); ++i) paint_borders(rows_[i - 1], rows_[i], true);
+  for (const Row& row : rows()) word_line(row);
+  for (const Row& row : rows()) word_clock(row);
+  for (std::size_t i = 1; i < rows().size(); ++i) paint_borders(rows()[i - 1], rows()[i], true);
   word_arrows();
 }
 
