@@ -219,6 +219,15 @@ LogHistory::Log& LogHistory::log_of(NodeId node, const facts::LogCopy& told) {
   return logs_.emplace_back(Log{told.log, told.alias, kind, told.commit_word});
 }
 
+void LogHistory::add_still(NodeId node, const facts::LogCopy& told) {
+  Log& log = logs_.empty() ? log_of(node, told) : logs_.front();
+  Copy& copy = log.copies.emplace_back(Copy{node});
+  copy.origin = told.entries.empty() ? told.end : told.entries.front().position;
+  for (const facts::LogEntry& entry : told.entries) copy.cells.push_back({.entry = entry, .durable = {}});
+  copy.end.set({}, static_cast<double>(told.end));
+  log.end.set({}, std::max(log.end.at_or({}, 0), static_cast<double>(told.end)));
+}
+
 void LogHistory::observe(const Step& step) {
   for (const NodeId node : step.changed)
     for (facts::LogCopy& told : facts_of<facts::LogCopy>(step.world(), node))

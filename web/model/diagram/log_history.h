@@ -97,6 +97,8 @@ class LogHistory {
   };
 
   void observe(const Step& step);
+  /// In place of `observe`: adds a copy without a past to the only log.
+  void add_still(NodeId node, const facts::LogCopy& told);
   /// In the order of their first appearance.
   const std::deque<Log>& logs() const { return logs_; }
 

@@ -39,13 +39,6 @@ std::vector<LogMark> marks_of(const Described& around) {
   return marks;
 }
 
-const Described& group_around(const Described& role, const Described& log) {
-  for (const Described& group : role.children)
-    for (const Described& item : group.children)
-      if (&item == &log && has_offsets(group)) return group;
-  return role;  // NOLINT(bugprone-return-const-ref-from-parameter): like its groups, it lives as long as the description
-}
-
 std::string marks_in_words(const Described& group) {
   // Its first field says what a replica is: "leader".
   const Described* standing = group.children.empty() ? nullptr : &group.children.front();

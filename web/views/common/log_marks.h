@@ -7,7 +7,7 @@
 #include "core/timeline/description.h"
 #include "web/base/widgets/theme.h"
 
-// The positions that a node names in a log. The inspector, the view of all logs and the text view read them here.
+// The positions that a node names in a log. The inspector and the text view read them here.
 namespace netsplit {
 
 /// Roles that answer this contract keep logs with offsets: only their scenarios are searched for such.
@@ -28,8 +28,6 @@ std::vector<LogMark> marks_of(const Described& around);
 bool is_offset(const Described& field);
 /// A group with such fields: a replica of a partition.
 bool has_offsets(const Described& group);
-/// The group whose fields mark this log of the role.
-const Described& group_around(const Described& role, const Described& log);
 
 /// "leader, log start 0, log end 57, high watermark 55"
 std::string marks_in_words(const Described& group);

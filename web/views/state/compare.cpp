@@ -3,10 +3,14 @@
 
 #include <algorithm>
 
+#include "core/protocols/facts.h"
 #include "icons.h"
 #include "web/base/format.h"
 #include "web/base/words.h"
 #include "web/model/nodes/shown_node.h"
+#include "web/views/common/node_identity.h"
+#include "web/views/diagram/log/log_diagram.h"
+#include "web/views/scene/paint/paint.h"
 #include "web/views/state/state.h"
 #include "web/views/state/switch_row.h"
 
@@ -17,19 +21,7 @@ constexpr float kAroundTable = 16;
 constexpr float kChoices = 84;  ///< x of the choices, beside "Compare" and "with"
 constexpr float kTableLabels = 200;
 constexpr float kTableRow = 22;
-
-std::vector<std::uint64_t> all_differing(const LogComparison& log) {
-  std::vector<std::uint64_t> all = log.differ;
-  all.insert(all.end(), log.only_left.begin(), log.only_left.end());
-  all.insert(all.end(), log.only_right.begin(), log.only_right.end());
-  return all;
-}
-
-const Described* log_at(const Described& role, std::string_view path) {
-  for (const FlatField& f : flat_of(role, Described::Kind::log))
-    if (f.path == path) return f.field;
-  return nullptr;
-}
+constexpr float kLogPair = 140;
 
 }  // namespace
 
@@ -104,8 +96,41 @@ void StateView::draw_choices(const PanelContext& context) {
   draw_right_choices(context);
 }
 
+/// Each log that both sides have.
+void StateView::draw_log_pairs(const PanelContext& context, const World& other, NodeId right) const {
+  const World& world = context.world();
+  const auto still = [&](const World& of, NodeId node, const facts::LogCopy& copy) {
+    const std::string when = other_.kind == Other::Kind::node     ? ""
+                             : &of == &world                      ? tr("now")
+                             : other_.kind == Other::Kind::future ? tr("other future")
+                                                                  : trf("at {}", format_moment(of.now()));
+    return diagram::LogStill{
+        node, {node_name(of, node), when, Tone::plain, identity_icon(of, nullptr, node, {})}, copy};
+  };
+  const LivePicture live;
+  const std::vector<facts::LogCopy> others = facts_of<facts::LogCopy>(other, right);
+  for (const facts::LogCopy& own : facts_of<facts::LogCopy>(world, left_)) {
+    const auto theirs = std::find_if(others.begin(), others.end(), [&](const auto& c) { return c.log == own.log; });
+    if (theirs == others.end()) continue;
+    ImGui::Dummy({ImGui::GetContentRegionAvail().x - kAroundTable, kLogPair});
+    const Box room{point(ImGui::GetItemRectMin()), point(ImGui::GetItemRectMax())};
+    context.ui.log.add("compare.log" + own.log, px(room.min), px(room.max));
+    diagram::Meaning meaning;
+    diagram::Canvas canvas(*ImGui::GetWindowDrawList(), context.ui.theme, room, meaning);
+    diagram::paint_log_stills({context.scenario, context.timeline, live, world.now()}, canvas, still(world, left_, own),
+                              still(other, right, *theirs));
+    const auto is_pointed = [](const auto& mark) { return mark.box.contains(point(ImGui::GetMousePos())); };
+    if (const auto mark = std::find_if(meaning.marks.begin(), meaning.marks.end(), is_pointed);
+        mark != meaning.marks.end() && ImGui::IsItemHovered())
+      tooltip_beside(context.ui, px(mark->box.min), px(mark->box.max), mark->words);
+  }
+}
+
 /// One line per difference: the field and its two values.
-void StateView::draw_differences(const PanelContext& context, const DescribedNode& left, const DescribedNode& right) {
+void StateView::draw_differences(const PanelContext& context, const World& other) {
+  const NodeId right_node = other_.kind == Other::Kind::node ? other_.node : left_;
+  const DescribedNode left = shown_node(context.world(), left_);
+  const DescribedNode right = shown_node(other, right_node);
   const StateComparison both = netsplit::compare(left.role, right.role);
   const std::string here = node_name(context.world(), left_);
   const std::string there = other_name(context);
@@ -117,18 +142,12 @@ void StateView::draw_differences(const PanelContext& context, const DescribedNod
                        : trf("{} {} between {} and {}", format_count(count), count == 1 ? "difference" : "differences",
                              here, there));
   const float room = ImGui::GetContentRegionAvail().x - 2 * kAroundTable;
-  for (const LogComparison& log : both.logs) {
+  for (const LogComparison& log : both.logs)
     for (const std::string& sentence : netsplit::tell(log, here, there)) {
       ImGui::SetCursorPosX(kAroundTable);
       paragraph(context.ui, context.fonts().regular14, context.ui.theme.tone(Tone::bad), sentence);
     }
-    const Described* a = log_at(left.role, log.path);
-    const Described* b = log_at(right.role, log.path);
-    if (!a || !b) continue;
-    const std::vector<LogRow> rows{{here, left_, left.tone, a, &group_around(left.role, *a), all_differing(log)},
-                                   {there, kNobody, right.tone, b, &group_around(right.role, *b), all_differing(log)}};
-    draw_log_rows(context, "compare." + log.path, rows, back_);
-  }
+  draw_log_pairs(context, other, right_node);
   ImDrawList& out = *ImGui::GetWindowDrawList();
   const float labels = std::min(kTableLabels, room * 0.34f);
   const float column = (room - labels) / 2;
@@ -157,8 +176,7 @@ void StateView::draw_compare(const PanelContext& context) {
     return paragraph(context.ui, context.fonts().regular14, context.colours().muted,
                      trf("The other future is being simulated: {:.0f} %", future_.progress() * 100));
   }
-  const NodeId there = other_.kind == Other::Kind::node ? other_.node : left_;
-  draw_differences(context, shown_node(context.world(), left_), shown_node(*other, there));
+  draw_differences(context, *other);
 }
 
 }  // namespace netsplit

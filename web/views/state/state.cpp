@@ -4,13 +4,18 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
-#include "core/protocols/catalog.h"
+#include "core/contracts/facts/log.h"
+#include "core/protocols/facts.h"
+#include "core/scenario/teaching/default_diagram.h"
 #include "icons.h"
 #include "web/base/format.h"
 #include "web/base/words.h"
 #include "web/model/nodes/shown_node.h"
+#include "web/views/common/withheld_verdict.h"
 #include "web/views/panels/inspector_widgets.h"
+#include "web/views/scene/paint/paint.h"
 
 namespace netsplit {
 namespace {
@@ -43,7 +48,7 @@ void StateView::follow(const PanelContext& context) {
     future_.forget();
     other_ = {};
     left_ = node_id(0);
-    back_ = 0;
+    logs_counted_at_ = kNoRecord;
   }
   known_.resize(context.world().nodes());
 }
@@ -80,63 +85,32 @@ std::vector<std::vector<NodeId>> StateView::groups(const World& world) const {
   return out;
 }
 
-void StateView::draw_logs(const PanelContext& context, const std::vector<NodeId>& nodes) {
-  const DescribedNode& first = describe(context, nodes.front());
-  for (const FlatField& wanted : flat_of(first.role, Described::Kind::log)) {
-    if (has_offsets(group_around(first.role, *wanted.field))) continue;
-    std::vector<LogRow> rows;
-    for (const NodeId id : nodes) {
-      const DescribedNode& node = describe(context, id);
-      for (const FlatField& log : flat_of(node.role, Described::Kind::log))
-        if (log.path == wanted.path)
-          rows.push_back({node_name(context.world(), id), id, node.tone, log.field, &node.role, {}});
-    }
-    std::string legend;
-    for (const LogMark& mark : marks_of(first.role))
-      legend += fmt::format("{}{} {}", legend.empty() ? "" : ", ", mark.name.substr(0, 1), mark.name);
-    section(context, title_case(wanted.path));
-    ImGui::SetCursorPosX(kAroundState);
-    paragraph(context.ui, context.fonts().regular12, context.colours().muted,
-              tr("filled: final; the number above and the colour show the entry's term") +
-                  (legend.empty() ? "" : tr("; marked below: ") + legend));
-    draw_log_rows(context, "state." + wanted.path, rows, back_);
+void StateView::draw_logs(const PanelContext& context) {
+  constexpr float kLogRow = 48;
+  constexpr float kMostLogHeight = 720;
+  const World& world = context.world();
+  if (std::exchange(logs_counted_at_, world.records()) != world.records()) {
+    log_copies_ = 0;
+    for (std::size_t n = 0; n < world.nodes(); ++n) log_copies_ += facts_of<facts::LogCopy>(world, node_id(n)).size();
   }
-}
-
-/// Draws logs with offsets, of which each node holds a different set. The replicas of each log are stacked.
-void StateView::draw_replicas(const PanelContext& context, const std::vector<NodeId>& nodes) {
-  if (const RoleEntry* role = find_role(context.world().host(nodes.front()).role_name);
-      !role || role->contract != kLogContract)
-    return;
-  std::vector<std::vector<LogRow>> logs;
-  for (const NodeId id : nodes) {
-    const DescribedNode& node = describe(context, id);
-    for (const FlatField& log : flat_of(node.role, Described::Kind::log)) {
-      const Described& group = group_around(node.role, *log.field);
-      if (!has_offsets(group)) continue;
-      const auto at = std::find_if(logs.begin(), logs.end(),
-                                   [&](const auto& rows) { return rows.front().around->name == group.name; });
-      (at == logs.end() ? logs.emplace_back() : *at)
-          .push_back({node_name(context.world(), id), id, node.tone, log.field, &group, {}});
-    }
-  }
-  // The logs differ in length, and a short one must not limit how far the others scroll.
-  float furthest = 0;
-  const float before = back_;
-  for (const std::vector<LogRow>& rows : logs) {
-    section(context, rows.front().around->name);
-    ImGui::SetCursorPosX(kAroundState);
-    if (&rows == &logs.front())
-      paragraph(context.ui, context.fonts().regular12, context.colours().muted,
-                tr("filled: committed; the number above and the colour show the leader epoch; a mark stands before its "
-                   "offset"));
-    ImGui::SetCursorPosX(0);
-    float back = before;
-    draw_log_rows(context, "state." + rows.front().around->name, rows, back);
-    furthest = std::max(furthest, back);
-    if (ImGui::IsItemActive() || (ImGui::IsItemHovered() && ImGui::GetIO().MouseWheelH != 0)) back_ = back;
-  }
-  if (back_ == before && !logs.empty()) back_ = furthest;
+  if (log_copies_ == 0) return;
+  const StageContext stage{.timeline = context.timeline,
+                           .scenario = context.scenario,
+                           .selection = context.selection,
+                           .ui = context.ui,
+                           .index = context.index,
+                           .hides_violations = withholds_verdict(context),
+                           .paused = true,
+                           .picture = picture_of(DiagramKind::log, false)};
+  const Point corner = point(ImGui::GetCursorScreenPos());
+  const Point size{ImGui::GetContentRegionAvail().x,
+                   std::min(kMostLogHeight, kLogRow * static_cast<float>(log_copies_ + 2))};
+  logs_.follow(stage);
+  if (const NodeId tapped = logs_.draw(stage, {}, {corner, corner + size}).tapped; tapped != kNobody)
+    context.selection.node(tapped);
+  if (!logs_.up_to_date()) context.ask(request::Work{});
+  ImGui::SetCursorScreenPos(px(corner));
+  ImGui::Dummy(px(size));
 }
 
 void StateView::draw_field_row(const PanelContext& context, const std::vector<NodeId>& nodes, const std::string& path,
@@ -239,9 +213,8 @@ void StateView::draw_tables(const PanelContext& context, const std::vector<NodeI
 
 void StateView::draw_all(const PanelContext& context) {
   const auto all = groups(context.world());
+  draw_logs(context);
   for (std::size_t i = 0; i < all.size(); ++i) {
-    draw_logs(context, all[i]);
-    draw_replicas(context, all[i]);
     section(context, context.world().host(all[i].front()).role_name);
     draw_fields(context, all[i], i);
     draw_tables(context, all[i]);

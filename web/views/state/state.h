@@ -5,7 +5,7 @@
 
 #include "core/timeline/comparison.h"
 #include "web/views/common/view.h"
-#include "web/views/state/log_rows.h"
+#include "web/views/scene/diagram_board.h"
 #include "web/views/state/other_run.h"
 #include "web/views/state/two_runs.h"
 
@@ -45,8 +45,7 @@ class StateView final : public View {
   const DescribedNode& describe(const PanelContext& context, NodeId id);
   std::vector<std::vector<NodeId>> groups(const World& world) const;
   void draw_all(const PanelContext& context);
-  void draw_logs(const PanelContext& context, const std::vector<NodeId>& nodes);
-  void draw_replicas(const PanelContext& context, const std::vector<NodeId>& nodes);
+  void draw_logs(const PanelContext& context);
   void draw_fields(const PanelContext& context, const std::vector<NodeId>& nodes, std::size_t number);
   void draw_field_row(const PanelContext& context, const std::vector<NodeId>& nodes, const std::string& path,
                       ImVec2 min);
@@ -60,12 +59,15 @@ class StateView final : public View {
   void draw_right_choices(const PanelContext& context);
   const World* other_world(const PanelContext& context);
   std::string other_name(const PanelContext& context) const;
-  void draw_differences(const PanelContext& context, const DescribedNode& left, const DescribedNode& right);
+  void draw_log_pairs(const PanelContext& context, const World& other, NodeId right) const;
+  void draw_differences(const PanelContext& context, const World& other);
   void pin(const PanelContext& context);
 
   std::string scenario_;
   std::vector<Known> known_;
-  float back_ = 0;  ///< how many entries before the end of the logs the reader has gone
+  DiagramBoard logs_{"state.log"};
+  RecordId logs_counted_at_ = kNoRecord;
+  std::size_t log_copies_ = 0;
   Mode mode_ = Mode::nodes;
   NodeId left_ = node_id(0);
   Other other_;

@@ -8,6 +8,29 @@
 #include "web/views/diagram/log/log_painter.h"
 
 namespace netsplit::diagram::logs {
+namespace {
+
+/// How the client's latest request is faring. One that is merely on its way does not count, so the words stay calm.
+void tell_of_service(const Moment& moment, NodeId client, NodeLook& look) {
+  constexpr OpId kRequestsLookedAt = 64;
+  constexpr Duration kLongWait = ms(300);
+  const World& world = moment.world();
+  for (OpId id = world.operations(); id > 0 && world.operations() - id < kRequestsLookedAt; --id) {
+    const Operation* op = find_operation(moment.timeline.recorder(), id - 1);
+    if (!op || op->client != client) continue;
+    const bool waits = op->completed_record >= world.records();
+    if (waits && moment.now - op->invoked < kLongWait) continue;
+    const bool is_served = !waits && op->outcome == Outcome::ok;
+    look.tone = is_served ? Tone::good : Tone::waiting;
+    if (waits)
+      look.status = trf("waits for {}", short_duration((moment.now - op->invoked) / ms(100) * ms(100)));
+    else
+      look.status = is_served ? tr("was served") : tr("request failed");
+    return;
+  }
+}
+
+}  // namespace
 
 void Painter::paint_client(const NodeLook& look, NodeId node, const Box& box) {
   const Palette& colours = canvas_.colours();
@@ -36,7 +59,9 @@ void Painter::paint_clients() {
   float spare = canvas_.room().size().x;
   for (const Grid::Client& client : grid_.clients) spare -= 26 + canvas_.width_of(moment_.name(client.node), name);
   for (const Grid::Client& client : grid_.clients) {
-    const NodeLook look = look_of(moment_, subject_, client.node);
+    NodeLook look = look_of(moment_, subject_, client.node);
+    if (is_default(subject_) && moment_.world().state(client.node) == HostState::up)
+      tell_of_service(moment_, client.node, look);
     if (grid_.has_column) {
       paint_client(look, client.node, client.box);
     } else {

@@ -40,17 +40,19 @@ class Layout {
     grid_.left = room_.min.x + std::min(labels, room_.size().x / 2) + grid_.snapshots;
     const float row = place_rows(all_plain);
     place_clients();
-    const float height = std::min(canvas_.is_narrow()        ? 34.0f
-                                  : is_large() && !all_plain ? 56.0f
-                                                             : 46.0f,
-                                  row - std::clamp(row / 4 - 2, 3.0f, 12.0f));
-    place_columns(all_plain ? (is_large() ? 34.0f : 28.0f) : std::max(height + 4, 22.0f), !all_plain && height < 28);
-    grid_.cell = {grid_.pitch - std::clamp(grid_.pitch / 8, 1.0f, 5.0f), height};
+    const float tallest = canvas_.is_narrow() ? 34.0f : is_wide() ? 64.0f : is_large() && !all_plain ? 56.0f : 46.0f;
+    const float height = std::min(tallest, row - std::clamp(row / 4 - 2, 3.0f, 12.0f));
+    const float gap = is_wide() && height >= 40 ? 9 : 5;
+    const float plain_pitch = height > 46 ? 52.0f : is_large() ? 34.0f : 28.0f;
+    place_columns(all_plain ? plain_pitch : std::max(height + 2 * gap - 6, 22.0f), !all_plain && height < 28);
+    grid_.cell = {grid_.pitch - std::clamp(grid_.pitch / 8, 1.0f, gap), height};
     return std::move(grid_);
   }
 
  private:
   bool is_large() const { return room_.size().x >= 680 && room_.size().y >= 320; }
+  /// As in the workbench, where more room should give larger cells and not more of them.
+  bool is_wide() const { return is_large() && room_.size().x >= 1040; }
 
   void complete(Block& block, const LogTraffic& traffic) const {
     const LogHistory::Log& log = *block.log;
@@ -162,7 +164,7 @@ class Layout {
   /// Returns the height of a row.
   float place_rows(bool all_plain) {
     const bool banded = count_bands() > 0;
-    const float row = std::clamp(row_height(), 8.0f, all_plain ? 56.0f : is_large() ? 96.0f : 76.0f);
+    const float row = std::clamp(row_height(), 8.0f, all_plain && !is_wide() ? 56.0f : is_large() ? 96.0f : 76.0f);
     float rows = 0;
     for (const Block& block : grid_.blocks) rows += static_cast<float>(block.rows.size()) + tray_of(block);
     float spare = std::max(0.0f, (row_height() - row) * rows);
@@ -213,10 +215,10 @@ class Layout {
     const auto most = static_cast<std::size_t>(std::max(1.0f, (bottom - top) / kLeastClient));
     grid_.left_out += clients.size() - std::min(most, clients.size());
     clients.resize(std::min(most, clients.size()));
-    const bool is_small =
-        clients.size() == 1 && !grid_.blocks.front().is_plain && moment_.live.of(clients.front().node).captions.empty();
-    const float width = is_small ? 68 : 98;
-    grid_.right -= width + (clients.size() == 1 ? 24.0f : 46.0f);
+    const bool is_small = clients.size() == 1 && !grid_.blocks.front().is_plain && !is_default(subject_) &&
+                          moment_.live.of(clients.front().node).captions.empty();
+    const float width = is_wide() ? 140 : is_small ? 68 : 98;
+    grid_.right -= width + (is_wide() ? 72.0f : clients.size() == 1 ? 24.0f : 46.0f);
     stack_clients(top, bottom, width, [](const Grid::Client&) { return true; });
     // They stand in their own zones, if all of them find room there.
     const std::vector<Grid::Client> spread = clients;

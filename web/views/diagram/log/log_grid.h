@@ -70,6 +70,11 @@ struct Grid {
   bool shows(const Box& box) const { return box.min.x >= left - 1 && box.max.x <= right + 1; }
 };
 
+/// No author has chosen the picture, or what it says of its clients.
+inline bool is_default(const Subject& subject) {
+  return subject.picture.diagrams && subject.picture.diagrams->has_companions;
+}
+
 Grid lay_out(const LogHistory& history, const LogTraffic& traffic, const Subject& subject, const Moment& moment,
              const Canvas& canvas);
 

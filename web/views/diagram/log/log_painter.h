@@ -5,8 +5,8 @@
 #include <utility>
 #include <vector>
 
+#include "web/views/diagram/log/log_diagram.h"
 #include "web/views/diagram/log/log_grid.h"
-#include "web/views/diagram/node_marks.h"
 
 namespace netsplit::diagram::logs {
 
@@ -16,6 +16,7 @@ class Painter {
   Painter(const LogTraffic& traffic, Grid grid, const Subject& subject, const Moment& moment, Canvas& canvas)
       : traffic_(traffic), grid_(std::move(grid)), subject_(subject), moment_(moment), canvas_(canvas) {}
   void paint();
+  void paint_stills(const LogStill& upper, const LogStill& lower);
 
  private:
   using Align = Type::Align;
@@ -73,6 +74,9 @@ class Painter {
   void paint_cuts(const Block& block);
   void paint_cut_line(const Block& block, float y, const std::string& sentence);
   void paint_unapplied(const Block& block, const Row& row);
+
+  // log_stills.cpp
+  void paint_still(const Block& block, const Row& row, const LogStill& still, const LogStill& other);
 
   // log_readers.cpp
   Box paint_pointer(Point tip, const std::string& name, ImU32 ink, bool filled);
