@@ -59,6 +59,7 @@ std::unique_ptr<CardPicture> before_trouble(Scenario run, const LiveFigure& figu
   diagrams->all.resize(1);
   diagrams->all.front().from = diagrams->all.front().to = std::nullopt;
   picture->diagrams = std::move(diagrams);
+  picture->later.insert(picture->later.end(), {"wanted", "labels"});  // What pods ask for may be the cause.
   return std::make_unique<CardPicture>(std::move(run), std::move(picture), Time{}, to);
 }
 
