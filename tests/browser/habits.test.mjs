@@ -99,7 +99,7 @@ async function article(t, options = {}) {
   const context = await (await browser()).newContext({ viewport: { width: 800, height: 600 }, deviceScaleFactor: 0.5, serviceWorkers: "block", ...options });
   t.after(() => context.close());
   const { page, base } = await open(t, { context, address: false, init: countFrameRequests });
-  const embed = `<iframe width=640 height=420 style="border:0" src="./?embed=1&autoplay=1&scenario=raft/steady_state"></iframe><p style="height:2000px"></p>`;
+  const embed = `<iframe width=640 height=420 style="border:0" src="./?embed=1&view=stage&autoplay=1&scenario=raft/steady_state"></iframe><p style="height:2000px"></p>`;
   await page.route(base + "article.html", (route) => route.fulfill({ contentType: "text/html", body: `<!doctype html><body style="margin:0">${embed}${embed}` }));
   await page.goto(base + "article.html");
   const [, upper, lower] = page.frames();

@@ -9,6 +9,7 @@
 #include "core/text/plain_text.h"
 #include "icons.h"
 #include "web/base/words.h"
+#include "web/model/mesh_lanes.h"
 #include "web/model/run/chain_mark.h"
 #include "web/views/common/fault_boundary.h"
 #include "web/views/common/withheld_verdict.h"
@@ -32,6 +33,19 @@ float draw_way_to_parts(const PanelContext& context, Rect rect) {
   ImGui::SetCursorScreenPos({rect.max.x - button_width(context.ui, look) - 8, rect.min.y + 4});
   if (button(context.ui, "stage.parts", look)) context.ask(request::TogglePane{request::Pane::parts});
   return ImGui::GetItemRectMax().y;
+}
+
+/// A diagram has no free corner, so the badge gets a line of its own. Returns where the stage may begin below it.
+float draw_badge_line(const StageContext& stage, Rect rect) {
+  constexpr float kLeastWithEmptyLine = 300;
+  const ImVec2 at{rect.min.x + 8, rect.min.y + 4};
+  const ImVec2 size = badge_size(stage.ui, stage.badge);
+  // Where there is room, the line stays, so that the diagram does not jump when the badge comes.
+  if (stage.badge.empty()) return rect.height() < kLeastWithEmptyLine ? rect.min.y : at.y + size.y;
+  ImGui::SetCursorScreenPos(at);
+  badge(stage.ui, stage.badge_tone, Theme::tone_icon(stage.badge_tone), stage.badge);
+  stage.ui.log.add("stage.badge", at, {at.x + size.x, at.y + size.y});
+  return at.y + size.y;
 }
 
 }  // namespace
@@ -175,8 +189,16 @@ void Screen::begin_run(const Scenario& scenario) {
   inspector_ = Inspector();
   verbs_.put_away();
   pictures_.clear();
-  if (std::exchange(scenario_name_, scenario.name) != scenario.name) choice_.picture.reset();
   if (shows_only_files()) choice_.large = false;
+  const std::string earlier = std::exchange(scenario_name_, scenario.name);
+  if (earlier == scenario.name) return;
+  choice_.picture.reset();
+  // The lab opens by itself with a comparison, so it also goes with it.
+  if (earlier.empty() || options_.embed || is_lab(scenario.document()) || !chosen_view() ||
+      views_[static_cast<std::size_t>(tab_)].id != kLabView)
+    return;
+  choice_.lower = choice_.large = false;
+  tab_ = 0;
 }
 
 View* Screen::chosen_view() const {
@@ -292,9 +314,9 @@ void Screen::draw_stage(const PanelContext& context, Rect rect, const Frame& fra
     const RunVerdict verdict = shown_verdict(context);
     // An embed has no top bar, and a phone's top bar has no text.
     const bool withheld = withholds_verdict(context);
-    const bool alarming = (options_.embed || (context.phone && panes().headline.empty()) || choice_.presenting) &&
-                          !frame.bare && !withheld && !context.lesson.picture() && verdict.tone != Tone::good &&
-                          verdict.tone != Tone::plain;
+    const bool has_badge = (options_.embed || (context.phone && panes().headline.empty()) || choice_.presenting) &&
+                           !frame.bare && !withheld && !context.lesson.picture();
+    const bool alarming = has_badge && verdict.tone != Tone::good && verdict.tone != Tone::plain;
     std::string asked;
     StageContext stage{.timeline = context.timeline,
                        .scenario = context.scenario,
@@ -325,6 +347,7 @@ void Screen::draw_stage(const PanelContext& context, Rect rect, const Frame& fra
     if (offers_parts_ && !choice_.parts && !stage.picture && !stage.bare && !choice_.is_workbench() &&
         (!context.phone || options_.embed))
       rect.min.y = draw_way_to_parts(context, rect);
+    if (has_badge && stage.picture && stage.picture->diagrams) rect.min.y = draw_badge_line(stage, rect);
     parts_ ? parts_->draw(context, stage, rect, commands) : stage_.draw(stage, rect.min, rect.max, commands);
     if (!parts_ && stage_.diagram_input().seek) context.ask(request::Seek{*stage_.diagram_input().seek});
     if (stage.has_verb_bar && !frame.bare)

@@ -92,8 +92,9 @@ void Screen::choose_picture(const PanelContext& context) {
   if (!is_compared) pictures_.push_back({StagePicture::timeline, "timeline", tr("Timeline")});
   if (!is_led || !kept_.picture) pictures_.push_back({StagePicture::network, "network", tr("Network")});
 
-  // Only the network and the parts mark a cause. The page around an embed describes the picture that it has always had.
-  const bool prefers_network = (choice_.lower && chain_mark(context)) || options_.embed || choice_.drawing;
+  // Only the network and the parts mark a cause. An embed has no switch, so its address chooses.
+  const bool prefers_network =
+      (choice_.lower && chain_mark(context)) || (options_.embed && !options_.view.empty()) || choice_.drawing;
   const StagePicture usual = prefers_network                 ? StagePicture::network
                              : has_diagram                   ? StagePicture::diagram
                              : kind == DiagramKind::timeline ? StagePicture::timeline
@@ -124,6 +125,8 @@ void Screen::choose_diagram(const PanelContext& context, StageContext& stage) co
         shown_stretch(*context.lesson.lesson(), context.world().now(), context.scenario.until);
   else if (const auto loop = figure_stretch())
     std::tie(stage.from, stage.to) = *loop;
+  else if (context.timeline.stopped_because())
+    stage.to = context.timeline.furthest() * 5 / 4;
   const bool is_own_lesson = context.lesson.active() && !context.phone && reports_logs(context.world());
   if (shows_logs_ || is_own_lesson) stage.strip = DiagramKind::log;
 }

@@ -35,12 +35,27 @@ void add_tables(std::vector<DiagramSpec>& diagrams) {
     diagrams.push_back({.kind = DiagramKind::chart, .beside = i > 0, .table = TableChoice{i}});
 }
 
+/// Of many clients, the first of each region or rack stands for the others there. In a comparison, that is one for each protocol.
+std::vector<const HostSpec*> shown_clients(std::span<const HostSpec> hosts, std::size_t most) {
+  std::vector<const HostSpec*> all;
+  std::vector<const HostSpec*> firsts;
+  const bool has_racks = std::any_of(hosts.begin(), hosts.end(), [](const HostSpec& h) { return !h.rack.empty(); });
+  for (const HostSpec& host : hosts) {
+    if (!only_asks(host)) continue;
+    all.push_back(&host);
+    const auto is_near = [&](const HostSpec* h) { return has_racks ? h->rack == host.rack : h->region == host.region; };
+    if (std::none_of(firsts.begin(), firsts.end(), is_near)) firsts.push_back(&host);
+  }
+  if (all.size() <= most) return all;
+  return firsts.size() > 1 && firsts.size() <= most ? firsts : std::vector<const HostSpec*>();
+}
+
 /// What each client gets, or all together if they are many, and a lane for each of a few servers.
 ChartSpec chart_of_nodes(std::span<const HostSpec> hosts) {
   constexpr std::ptrdiff_t kMostServers = 6;
   const std::ptrdiff_t clients = std::count_if(hosts.begin(), hosts.end(), only_asks);
   const bool has_lanes = std::ssize(hosts) - clients <= kMostServers;
-  const std::ptrdiff_t most_clients = has_lanes ? 4 : 9;
+  const std::vector<const HostSpec*> shown = shown_clients(hosts, has_lanes ? 4 : 9);
   ChartSpec chart{.title = "Requests a second"};
   const auto add = [&](ChartSeries::Form form, const std::string& node, const char* text, Tone tone,
                        const char* value) {
@@ -52,9 +67,8 @@ ChartSpec chart_of_nodes(std::span<const HostSpec> hosts) {
     if (!has_lanes) add(ChartSeries::Form::faults, {}, "fault", Tone::bad, "");
     chart.series.back().row = client;
   };
-  if (clients == 0 || clients > most_clients) add_requests({});
-  for (const HostSpec& host : hosts)
-    if (clients <= most_clients && only_asks(host)) add_requests(host.name);
+  if (shown.empty()) add_requests({});
+  for (const HostSpec* host : shown) add_requests(host->name);
   for (const HostSpec& host : hosts)
     if (has_lanes && !only_asks(host)) add(ChartSeries::Form::faults, host.name, "fault", Tone::bad, "");
   return chart;
@@ -113,6 +127,10 @@ std::vector<DiagramSpec> with_companions(const PictureDiagrams& diagrams, const 
     has_gates = has_gates || has_gate(start, node_id(i));
   }
   if (has_gates) all.push_back({DiagramKind::gate});
+  // A queue is mostly empty at any one moment. Where it leaves room, a chart tells what has gone through it.
+  constexpr std::size_t kMostNodesOverChart = 8;
+  if (kind == DiagramKind::queue && !has_gates && start.nodes() <= kMostNodesOverChart)
+    all.push_back({.kind = DiagramKind::chart, .size = 30, .chart = {.title = "Requests a second"}});
   if (kind == DiagramKind::chart) all.clear();
   // Other diagrams already show what their families' tables would.
   if (kind == DiagramKind::boxes || kind == DiagramKind::chart) add_tables(all);

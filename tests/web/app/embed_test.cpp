@@ -46,6 +46,17 @@ TEST_CASE("an embed of 320 by 240 shows the stage without a top bar, and plays w
   CHECK(desk.time() > before);
 }
 
+TEST_CASE("an embed shows the diagram of its family, unless its address asks for the stage") {
+  for (const auto& [view, picture] : {std::pair{"", "diagram"}, std::pair{"stage", "network"}}) {
+    Desk desk(embed(view, ""), nullptr, {640, 420});
+    REQUIRE(desk.app->open_named("raft/steady_state"));
+    desk.rest();
+    CHECK(desk.state("picture") == picture);
+    desk.click(desk.node("s1"));
+    CHECK(desk.state("selection") == "1");
+  }
+}
+
 TEST_CASE("an embed waits for its reader, unless its address lets it play") {
   Desk desk({.embed = true});
   desk.app->set_reduced_motion(false);
@@ -179,7 +190,7 @@ TEST_CASE("an embed says over its picture that nobody is served, and nothing whi
   for (const char* controls : {"none", "min"})
     for (const ImVec2 size : kSizes) {
       INFO(controls << " at " << size.x << " by " << size.y);
-      Desk desk(embed("", controls), nullptr, size);
+      Desk desk(embed("stage", controls), nullptr, size);
       REQUIRE(desk.app->open_named("services/retry_storm"));
       desk.rest();
       CHECK_FALSE(desk.has_widget("stage.badge"));
@@ -191,6 +202,20 @@ TEST_CASE("an embed says over its picture that nobody is served, and nothing whi
       CHECK(badge.min.x >= 0);
       CHECK(badge.max.x <= size.x);
     }
+}
+
+TEST_CASE("an embed's badge stands above its diagram, at every size") {
+  for (const ImVec2 size : kSizes) {
+    INFO(size.x << " by " << size.y);
+    Desk desk(embed("", "min"), nullptr, size);
+    REQUIRE(desk.app->open_named("raft/half_cut_leader"));
+    desk.rest();
+    CHECK_FALSE(desk.has_widget("stage.badge"));
+    desk.app->seek_to(std::chrono::seconds{13});
+    desk.arrive();
+    CHECK(desk.widget("stage.badge").max.y <= desk.widget("diagram").min.y);
+    CHECK(desk.widget("stage.badge").max.x <= size.x);
+  }
 }
 
 TEST_CASE("the mark of an embed leads to its very run in Netsplit") {

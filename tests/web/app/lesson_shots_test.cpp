@@ -1,13 +1,16 @@
 // For authors of lessons: NETSPLIT_LESSON=FILE NETSPLIT_SHOTS=FOLDER [NETSPLIT_PHONE=1] netsplit-ui-tests '[shots]'
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <catch2/catch_test_macros.hpp>
 #include <cstdlib>
 #include <fstream>
+#include <sstream>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "core/scenario/built_in/built_in.h"
 #include "tests/web/app/desk.h"
 #include "web/base/raster/raster.h"
 #include "web/views/export/bitmap.h"
@@ -17,7 +20,8 @@ namespace {
 
 class Photographer : public Desk {
  public:
-  Photographer(std::string folder, ImVec2 size) : Desk({}, nullptr, size), folder_(std::move(folder)) {}
+  Photographer(std::string folder, ImVec2 size, AppOptions options = {})
+      : Desk(std::move(options), nullptr, size), folder_(std::move(folder)) {}
 
   /// Does something in the lesson, lets it play out, and saves the screen.
   void shoot(const std::string& action, const std::string& name) {
@@ -83,6 +87,27 @@ TEST_CASE("screenshots of every step of a lesson, and of what each button leads 
   const std::vector<LessonStep>& steps = std::get<Scenario>(loaded).lesson->steps;
   for (std::size_t i = 0; i < steps.size(); ++i) desk.walk(steps[i], i);
   desk.shoot(fmt::format("go.{}", steps.size()), "end");
+}
+
+TEST_CASE("screenshots of scenarios in the workbench, two thirds through their runs", "[.openings]") {
+  const char* names = std::getenv("NETSPLIT_SCENARIOS");
+  const char* folder = std::getenv("NETSPLIT_SHOTS");
+  REQUIRE((names && folder));
+  Photographer desk(folder, {1280, 800}, {.dark = false});
+  std::istringstream list(names);
+  for (std::string name; list >> name;) {
+    REQUIRE(desk.app->open_named(name));
+    desk.rest();
+    desk.pause();
+    desk.app->seek_to(std::get<Scenario>(load_builtin(name)).until / 3 * 2);
+    desk.arrive();
+    std::replace(name.begin(), name.end(), '/', '.');
+    for (const ImVec2 size : {ImVec2{390, 844}, ImVec2{1280, 800}}) {
+      ImGui::GetIO().DisplaySize = size;
+      desk.rest();
+      desk.save(fmt::format("{}_{}", name, size.x), 0);
+    }
+  }
 }
 
 }  // namespace

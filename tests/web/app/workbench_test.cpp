@@ -243,4 +243,50 @@ TEST_CASE("a link carries the picture of the lesson from which the sender came")
   CHECK(texts(desk) == seen);
 }
 
+TEST_CASE("the sentence says whether users get answers while a claim is broken", "[full]") {
+  Desk desk;
+  REQUIRE(desk.app->open_named("queues/slow_work"));
+  desk.app->seek_to(ms(10'000));
+  desk.arrive();
+  CHECK_THAT(desk.state("sentence"),
+             StartsWith("Users get answers, but a claim is broken. A message took effect twice"));
+}
+
+TEST_CASE("a client in a log's picture says how long it has waited") {
+  Desk desk;
+  REQUIRE(desk.app->open_named("raft/half_cut_leader"));
+  desk.app->seek_to(ms(4000));
+  desk.arrive();
+  CHECK(desk.has_widget("diagram.text.was served"));
+  desk.app->seek_to(ms(13'333));
+  desk.arrive();
+  CHECK(desk.widgets("diagram.text.waits for ").size() == 1);
+}
+
+TEST_CASE("the question about figure 8 shows all five logs, but not what is committed") {
+  for (const ImVec2 size : {ImVec2{1280, 800}, ImVec2{390, 844}}) {
+    Desk desk({}, nullptr, size);
+    REQUIRE(desk.app->open_named("raft/figure_8"));
+    desk.app->learn("go.3", {});
+    desk.arrive();
+    desk.app->seek_to(ms(2085));
+    desk.arrive();
+    const auto entries = desk.widgets("diagram.mark.Entry 2 on ");
+    CHECK(entries.size() == 5);
+    for (const auto& [words, place] : entries) CHECK_THAT(words, !ContainsSubstring("committed"));
+  }
+}
+
+TEST_CASE("a comparison has a row for each protocol, and its table goes with it", "[full]") {
+  Desk desk;
+  REQUIRE(desk.app->open_named("agreement/side_by_side"));
+  desk.arrive();
+  CHECK(desk.has_widget("diagram.node.raft-writer"));
+  CHECK(desk.has_widget("diagram.node.pbft-writer"));
+  CHECK(desk.has_widget("pane.lower"));
+  REQUIRE(desk.app->open_named("raft/steady_state"));
+  desk.arrive();
+  CHECK_FALSE(desk.has_widget("pane.lower"));
+}
+
 }  // namespace netsplit::workbench_test

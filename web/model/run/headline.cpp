@@ -119,6 +119,14 @@ Headline trouble_headline(const HealthPeriod& period, const RecentRequests& rece
   return {told.tone, std::move(text)};
 }
 
+/// A broken claim does not say whether users still get answers.
+std::string service_despite_claim(const RecentRequests& recent, const HealthAt& health) {
+  if (recent.all() == 0) return {};
+  if (health.current) return tr("Service is disrupted, and a claim is broken. ");
+  return recent.failed() == 0 ? tr("Users get answers, but a claim is broken. ")
+                              : tr("Some requests fail, and a claim is broken. ");
+}
+
 /// The last command and the last election up to the moment shown.
 struct LatestMoments {
   std::optional<KeyMoment> command;
@@ -139,11 +147,11 @@ LatestMoments latest_of(const std::vector<KeyMoment>& moments, Time now) {
 
 Headline headline_of(const Timeline& timeline, const Scenario& scenario, const RunIndex& index,
                      const RunVerdict& verdict) {
-  if (!verdict.claim.empty() || !verdict.health || timeline.recorder().divergence())
-    return {verdict.tone, verdict.sentence};
+  if (!verdict.health || timeline.recorder().divergence()) return {verdict.tone, verdict.sentence};
   const Time now = timeline.world().now();
   const HealthAt health = health_at(*verdict.health, now);
   const RecentRequests recent = recent_requests(index, now, scenario.until);
+  if (!verdict.claim.empty()) return {verdict.tone, service_despite_claim(recent, health) + verdict.sentence};
   const std::vector<KeyMoment> moments = key_moments(timeline, scenario, index, verdict);
   const LatestMoments latest = latest_of(moments, now);
   const std::string faults = standing_faults(timeline.world());

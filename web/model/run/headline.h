@@ -12,7 +12,7 @@ struct Headline {
   std::string text;
 };
 
-/// It is never better than the verdict: a broken claim comes first, and what is unknown or went wrong earlier follows the present.
+/// It is never better than the verdict: it begins with a broken claim, and what is unknown or went wrong earlier follows the present.
 Headline headline_of(const Timeline& timeline, const Scenario& scenario, const RunIndex& index,
                      const RunVerdict& verdict);
 

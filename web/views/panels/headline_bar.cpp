@@ -15,7 +15,6 @@ namespace netsplit {
 namespace {
 
 constexpr float kSwitchHeight = 36;
-constexpr float kHeadlineLine = 19;
 
 void draw_picture_switch(const PanelContext& context, Rect rect, std::span<const PictureName> pictures,
                          StagePicture shown) {
@@ -47,12 +46,16 @@ void draw_picture_switch(const PanelContext& context, Rect rect, std::span<const
 void draw_lines_in(const PanelContext& context, Rect rect, std::string_view text) {
   ImFont* font = context.fonts().regular17;
   if (text_width(font, text) > rect.width()) font = context.fonts().regular14;
-  const std::vector<std::string_view> lines = wrapped_lines(font, rect.width(), text);
-  const auto fitting = static_cast<std::size_t>(std::max(1.0f, rect.height() / kHeadlineLine));
-  const std::size_t count = std::min(lines.size(), fitting);
-  float y =
-      (rect.min.y + rect.max.y - kHeadlineLine * (static_cast<float>(count) - 1) - font->FontSize * font->Scale) / 2;
-  for (std::size_t i = 0; i < count; ++i, y += kHeadlineLine) {
+  float line = 19;
+  std::vector<std::string_view> lines = wrapped_lines(font, rect.width(), text);
+  if (static_cast<float>(lines.size()) * line > rect.height() && context.phone) {
+    font = context.fonts().regular12;
+    line = 14;
+    lines = wrapped_lines(font, rect.width(), text);
+  }
+  const std::size_t count = std::min(lines.size(), static_cast<std::size_t>(std::max(1.0f, rect.height() / line)));
+  float y = (rect.min.y + rect.max.y - line * (static_cast<float>(count) - 1) - font->FontSize * font->Scale) / 2;
+  for (std::size_t i = 0; i < count; ++i, y += line) {
     const auto rest = text.substr(static_cast<std::size_t>(lines[i].data() - text.data()));
     draw_text_cut(*ImGui::GetWindowDrawList(), font, {rect.min.x, std::round(y)}, rect.width() + 1,
                   context.colours().text, i + 1 == count ? rest : lines[i]);
@@ -90,6 +93,7 @@ std::string draw_headline_bar(const PanelContext& context, Rect rect, std::span<
   constexpr float kHighestSentence = 120;
   const RunVerdict verdict = shown_verdict(context);
   Headline line = headline_of(context.timeline, context.scenario, context.index, verdict);
+  std::erase(line.text, '`');  // A cause marks the names of settings as code.
   if (begin_pane(context.ui, "headline", rect.min, rect.max, context.colours().background, {0, 0}, false)) {
     const float side = context.phone ? 8 : 16;
     Rect sentence{{rect.min.x + side, rect.min.y + 8}, {rect.max.x - side, rect.max.y - 4}};

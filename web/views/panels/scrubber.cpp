@@ -178,7 +178,8 @@ void draw_moment_names(const PanelContext& context, const Track& track, float y)
   for (const auto& [moment, words] : tried) {
     const bool is_broken = moment.kind == KeyMoment::Kind::broken_claim;
     if (named.size() == kMostNamed || std::find(times.begin(), times.end(), moment.at) != times.end()) continue;
-    const float width = std::min({kWidestName, track.rect.width() / 2, text_width(font, words) + 1});
+    const float width =
+        std::min({std::max(kWidestName, track.rect.width() / 3), track.rect.width() / 2, text_width(font, words) + 1});
     const float x = context.ui.theme.snap(track.x(moment.at));
     // A fault's name ends at its mark if it can, which leaves the room after it to what follows from it.
     const float before = x + 4 - width;

@@ -42,7 +42,7 @@ TEST_CASE("the tables of the roles are whole and readable, also on a phone", "[f
 }
 
 TEST_CASE("tables cover no node, and those without room are a tap away", "[full]") {
-  Desk desk({.embed = true, .reduced_motion = true, .controls = "none"}, nullptr, {390, 340});
+  Desk desk({.embed = true, .reduced_motion = true, .view = "stage", .controls = "none"}, nullptr, {390, 340});
   open_at(desk, "databases/two_doctors", 1450ms);
   for (const auto& [name, at] : desk.nodes()) CHECK(at.y < desk.widget("stage.side").min.y);
   REQUIRE(desk.has_widget("diagram.text.carol"));
