@@ -127,9 +127,6 @@ Rect ToolPanels::draw_compared(const PanelContext& context, Rect rect, double no
   return left;
 }
 
-void ToolPanels::context_lost() {
-  second_.context_lost();
-  for (const auto& [id, each] : views_) each->forget_pictures();
-}
+void ToolPanels::context_lost() { second_.context_lost(); }
 
 }  // namespace netsplit

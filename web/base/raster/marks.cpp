@@ -77,24 +77,6 @@ Point direction_at(const Curve& curve, float t) {
   return unit((curve.b - curve.a) * (s * s) + (curve.c - curve.b) * (2 * s * t) + (curve.d - curve.c) * (t * t));
 }
 
-void paint_stroke(const Surface& surface, const StrokeMark& mark, float scale) {
-  const Point centre = lerp(mark.a, mark.b, 0.5f) * scale;
-  const float half = distance(mark.a, mark.b) / 2 * scale;
-  const float r = mark.width / 2 * scale;
-  const auto shape = static_cast<int>(mark.shape);
-  if (shape == StrokeMark::ring) return paint_circle(surface, centre, r - 0.8f * scale, 1.6f * scale, mark.colour);
-  const auto outside = [=](float x, float y) {
-    switch (shape) {
-      case StrokeMark::round: return length({std::max(0.0f, x - half), y}) - r;
-      case StrokeMark::square: return std::max(x - half, std::abs(y) - r);
-      case StrokeMark::diamond: return (x + std::abs(y) - r) * 0.7071f;
-      default: return std::max(y - r * 0.8f, x * 0.88f - y * 0.47f - r * 0.44f);
-    }
-  };
-  shade_box(surface, centre, unit(mark.b - mark.a), {half + (shape == StrokeMark::square ? 0 : r) + 1, r + 1},
-            [=](ImU32& pixel, Point p) { tint(pixel, mark.colour, cover(-outside(std::abs(p.x), p.y))); });
-}
-
 /// The opacity that the dashes and the gap leave at the fraction `share` of a line's length.
 float dash_opacity(const LineMark& mark, float share, float scale) {
   const auto& [a, b, c, d] = mark.curve;
@@ -183,7 +165,6 @@ void paint_node(const Surface& surface, const NodeMark& mark, float scale) {
 }  // namespace
 
 void paint_marks(const Surface& surface, const Painter& painter, float pixel) {
-  for (const StrokeMark& mark : painter.strokes) paint_stroke(surface, mark, pixel);
   for (const LineMark& mark : painter.lines) paint_line(surface, mark, painter.off_curve, pixel);
   for (const PacketMark& mark : painter.packets) paint_packet(surface, mark, pixel);
   for (const NodeMark& mark : painter.nodes) paint_node(surface, mark, pixel);

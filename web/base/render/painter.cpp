@@ -59,9 +59,7 @@ bool Painter::build() {
                        std::initializer_list<std::string_view> fragment) {
     return Program{.program = link(compile(GL_VERTEX_SHADER, vertex), compile(GL_FRAGMENT_SHADER, fragment))};
   };
-  // Strokes are drawn below everything else.
-  programs_ = {make({marks_common, stroke_vertex}, {stroke_fragment}),
-               make({marks_common, curve_common, line_vertex}, {line_fragment}),
+  programs_ = {make({marks_common, curve_common, line_vertex}, {line_fragment}),
                make({marks_common, curve_common, packet_vertex}, {packet_fragment}),
                make({marks_common, node_common, node_vertex}, {node_common, node_fragment})};
   for (Program& p : programs_) {
@@ -116,8 +114,8 @@ void Painter::render(const ImDrawCmd& command) {
   texels_.clear();
   const int first_line = put_lines();
   const std::size_t pieces = texels_.size() - static_cast<std::size_t>(first_line);
-  const std::array first{put(strokes), first_line, put(packets), put(nodes)};
-  const std::array squares{strokes.size(), pieces, packets.size(), nodes.size()};
+  const std::array first{first_line, put(packets), put(nodes)};
+  const std::array squares{pieces, packets.size(), nodes.size()};
   if (texels_.empty()) return;
   upload();
   glBindVertexArray(vertex_array_);

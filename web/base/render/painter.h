@@ -46,25 +46,13 @@ struct alignas(kTexel) NodeMark {
   ImU32 halo = 0;  ///< a soft light around it: selected, hovered or of a loud tone
 };
 
-/// A straight stroke, or a dot where both ends are one: the smallest mark, drawn by the ten thousand.
-struct alignas(kTexel) StrokeMark {
-  enum Shape : int { round, square, ring, diamond, triangle };
-
-  Point a;
-  Point b;
-  float width = 1;
-  float shape = round;
-  ImU32 colour = 0;
-};
-
 /// How many straight segments approximate a curve within this tolerance, in pixels.
 std::uint32_t pieces_of(const Curve& curve, float off);
 
-/// Draws strokes, lines, packets and discs with one call each, in the middle of an ImGui draw list. Shapes are signed
+/// Draws lines, packets and discs with one call each, in the middle of an ImGui draw list. Shapes are signed
 /// distances in the fragment shader, so they are smooth at every size. Without a context only the rest is seen.
 class Painter {
  public:
-  std::vector<StrokeMark> strokes;
   std::vector<LineMark> lines;
   std::vector<NodeMark> nodes;
   std::vector<PacketMark> packets;
@@ -98,7 +86,7 @@ class Painter {
   int put_lines();
   void upload();
 
-  std::array<Program, 4> programs_;
+  std::array<Program, 3> programs_;
   std::vector<std::array<std::uint32_t, 4>> texels_;
   unsigned texture_ = 0;
   unsigned vertex_array_ = 0;  ///< empty: the core profile wants one

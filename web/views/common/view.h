@@ -36,8 +36,6 @@ class View : public ViewReport {
   virtual bool has_keys() const { return false; }
   /// The stretch of time that it shows, from and to; nothing when it shows none.
   virtual std::optional<std::pair<Time, Time>> stretch() const { return std::nullopt; }
-  /// Called when the WebGL context, and all its objects, were lost.
-  virtual void forget_pictures() {}
   /// Shows the item with this name, on a request from outside the view.
   virtual void choose(std::string_view what) { static_cast<void>(what); }
   /// The areas of the last frame that a notice should not cover, in window pixels. The most important come last.

@@ -27,29 +27,6 @@ void fill_polygon(SvgDocument& out, std::span<const Point> points, ImU32 colour)
   out.fill(polygon(points), box_of(points), colour);
 }
 
-void write_stroke(SvgDocument& out, const StrokeMark& m) {
-  const float r = m.width / 2;
-  const bool dot = m.a == m.b;
-  const Point along = dot ? Point{1, 0} : unit(m.b - m.a);
-  const Point side = right_of(along);
-  const Point centre = lerp(m.a, m.b, 0.5f);
-  const auto place = [&](float x, float y) { return centre + along * x + side * y; };
-  const auto shape = static_cast<int>(m.shape + 0.5f);
-  if (shape == StrokeMark::diamond) {
-    fill_polygon(out, std::array{place(r, 0), place(0, r), place(-r, 0), place(0, -r)}, m.colour);
-  } else if (shape == StrokeMark::triangle) {
-    fill_polygon(out, std::array{place(0, -0.936f * r), place(0.927f * r, 0.8f * r), place(-0.927f * r, 0.8f * r)},
-                 m.colour);
-  } else if (shape == StrokeMark::ring) {
-    out.ring(centre, std::max(0.0f, r - 0.8f), {.colour = m.colour, .width = 1.6f});
-  } else if (dot) {
-    if (shape == StrokeMark::round) out.circle(m.a, r, m.colour);
-  } else {
-    out.stroke("M" + svg_point(m.a) + "L" + svg_point(m.b), box_of(std::array{m.a, m.b}),
-               {.colour = m.colour, .width = m.width, .round = shape == StrokeMark::round});
-  }
-}
-
 float length_to(const Curve& curve, float end) {
   constexpr int kSteps = 24;
   float sum = 0;
@@ -132,7 +109,6 @@ void write_node(SvgDocument& out, const NodeMark& m) {
 }  // namespace
 
 void write_marks(SvgDocument& out, const Painter& painter, float pixel) {
-  for (const StrokeMark& m : painter.strokes) write_stroke(out, m);
   for (const LineMark& m : painter.lines) write_line(out, m);
   for (const PacketMark& m : painter.packets) write_packet(out, m, pixel);
   for (const NodeMark& m : painter.nodes) write_node(out, m);

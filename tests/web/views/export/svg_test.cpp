@@ -147,15 +147,12 @@ TEST_CASE("what the shaders draw comes as circles, curves and polygons") {
   painter.nodes.push_back({.centre = {120, 50}, .ring = NodeMark::dashed, .fill = kRed, .line = kRed});
   painter.lines.push_back({.curve = {{50, 50}, {70, 40}, {100, 40}, {120, 50}}, .gap = 0.2f, .colour = kRed});
   painter.packets.push_back({.curve = {{50, 50}, {70, 50}, {100, 50}, {120, 50}}, .progress = 0.5f, .colour = kRed});
-  for (const auto shape : {StrokeMark::round, StrokeMark::ring, StrokeMark::diamond, StrokeMark::triangle})
-    painter.strokes.push_back({{20, 80}, {20, 80}, 8, static_cast<float>(shape), kRed});
-  painter.strokes.push_back({{20, 80}, {60, 80}, 2, StrokeMark::round, kRed});
   painter.queue(board.list());
   const std::string svg = board.svg();
   INFO(svg);
   CHECK(is_well_formed(svg));
   CHECK(holds_shapes_only(svg));
-  CHECK(count_of(svg, "<circle") == 7);  // two discs, two rings, a halo, a dot and a ring
+  CHECK(count_of(svg, "<circle") == 5);  // two discs, two rings and a halo
   CHECK(count_of(svg, "<radialGradient") == 1);
   CHECK(count_of(svg, "stroke-dasharray") == 1);
   CHECK(count_of(svg, "C") >= 2);  // the line, in two pieces

@@ -207,7 +207,6 @@ NodeLook look_of(const Picture& p, NodeId id) {
 }
 
 void remove_marks(Painter& painter) {
-  painter.strokes.clear();
   painter.lines.clear();
   painter.packets.clear();
   painter.nodes.clear();
