@@ -16,6 +16,9 @@ namespace {
 constexpr float kLaidOutWidth = 480;
 /// In a narrower room, words would only be specks.
 constexpr float kLeastWidthForWords = 190;
+/// Of the spacing that a network's names would need.
+constexpr float kNetworkSpacing = 0.64f;
+constexpr float kNetworkAspect = 1.7f;
 
 TimelineLimits limits_of_card(const Scenario& scenario) {
   TimelineLimits limits{scenario.limits(scenario.until)};
@@ -63,17 +66,19 @@ std::unique_ptr<CardPicture> before_trouble(Scenario run, const LiveFigure& figu
   return std::make_unique<CardPicture>(std::move(run), std::move(picture), Time{}, to);
 }
 
+std::unique_ptr<CardPicture> default_card(const Scenario& scenario) {
+  const auto kind = default_diagram(scenario.spec.hosts);
+  return std::make_unique<CardPicture>(scenario, kind ? picture_of(*kind) : nullptr, Time{}, scenario.until);
+}
+
 }  // namespace
 
 std::unique_ptr<CardPicture> CardPicture::of(const Scenario& scenario) {
   const std::optional<LiveFigure> figure = figure_of(scenario);
-  if (!figure || !figure->picture || !figure->picture->diagrams) {
-    const auto kind = default_diagram(scenario.spec.hosts);
-    return kind ? std::make_unique<CardPicture>(scenario, picture_of(*kind), Time{}, scenario.until) : nullptr;
-  }
+  if (!figure || !figure->picture || !figure->picture->diagrams) return default_card(scenario);
   auto loaded = lesson::figure_run(scenario, *figure, lesson::first_positions(*figure));
   auto* run = std::get_if<Scenario>(&loaded);
-  if (!run) return nullptr;
+  if (!run) return default_card(scenario);
   if (incident_of(scenario)) return before_trouble(std::move(*run), *figure);
   const Time to = lesson::end_of_loop(*figure, *run);
   auto card = std::make_unique<CardPicture>(std::move(*run), figure->picture, figure->from, to);
@@ -84,11 +89,10 @@ std::unique_ptr<CardPicture> CardPicture::of(const Scenario& scenario) {
 }
 
 CardPicture::CardPicture(Scenario run, std::shared_ptr<const LessonPicture> picture, Time from, Time to)
-    : scenario_(std::move(run)),
-      timeline_(scenario_.spec, limits_of_card(scenario_)),
-      diagrams_(std::move(picture), scenario_, timeline_),
-      from_(from),
-      to_(to) {}
+    : scenario_(std::move(run)), timeline_(scenario_.spec, limits_of_card(scenario_)), from_(from), to_(to) {
+  if (picture) diagrams_.emplace(std::move(picture), scenario_, timeline_);
+  network_.is_miniature = true;
+}
 
 bool CardPicture::advance() {
   constexpr std::uint64_t kEventsInSlice = 200;
@@ -99,18 +103,45 @@ bool CardPicture::advance() {
     timeline_.act(command::Crash{crash->node});
     return false;
   }
-  diagrams_.follow(scenario_, timeline_, kSecondsInSlice);
-  if (!diagrams_.up_to_date()) return false;
-  live_.follow(diagrams_.picture(), scenario_, timeline_, {});
+  if (!diagrams_) {
+    network_.standings.follow(timeline_);
+    if (!network_.standings.up_to_date()) return false;
+    index_.follow(timeline_);
+    network_.layout = compacted(lay_out_system(timeline_.world(), scenario_, kNetworkAspect), kNetworkSpacing);
+    return ready_ = true;
+  }
+  diagrams_->follow(scenario_, timeline_, kSecondsInSlice);
+  if (!diagrams_->up_to_date()) return false;
+  live_.follow(diagrams_->picture(), scenario_, timeline_, {});
   return ready_ = live_.up_to_date();
 }
 
-void CardPicture::paint(ImDrawList& list, const Theme& theme, const Box& room, bool withholds) const {
+void CardPicture::paint_network(ImDrawList& list, const Ui& ui, Painter& painter, const Box& room) {
+  Selection none;
+  const StageContext context{.timeline = timeline_,
+                             .scenario = scenario_,
+                             .selection = none,
+                             .ui = ui,
+                             .index = index_,
+                             .reduced_motion = true};
+  network_.read(context, painter);
+  network_.camera.set_pane(room.grown(-4), network_.layout.box);
+  network_.place(live_);
+  diagram::Meaning unused;
+  diagram::Canvas canvas(list, ui.theme, room, unused);
+  // The painter has the marks of other cards too, and a cut's line is unbounded.
+  canvas.clip(room.grown(8));
+  network_.paint({scenario_, timeline_, live_, timeline_.world().now()}, canvas);
+  canvas.unclip();
+}
+
+void CardPicture::paint(ImDrawList& list, const Ui& ui, Painter& painter, const Box& room, bool withholds) {
   assert(ready_);
+  if (!diagrams_) return paint_network(list, ui, painter, room);
   const Time now = timeline_.world().now();
   paint_scaled(list, room, std::min(1.0f, room.size().x / kLaidOutWidth), [&](const Box& whole) {
-    diagrams_.paint({scenario_, timeline_, live_, now, from_, std::max(to_, now), {}, withholds}, list, theme, whole,
-                    room.size().x >= kLeastWidthForWords);
+    diagrams_->paint({scenario_, timeline_, live_, now, from_, std::max(to_, now), {}, withholds}, list, ui.theme,
+                     whole, room.size().x >= kLeastWidthForWords);
   });
 }
 

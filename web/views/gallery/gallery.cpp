@@ -180,7 +180,7 @@ void Gallery::draw(const PanelContext& context, bool reduced_motion, bool& open)
   }
   scroll_by_finger(context.ui);
   draw_content(context, reduced_motion);
-  draw_pictures(context, reduced_motion);
+  draw_pictures(context);
   ImGui::EndChild();
   context.ui.log.add("home.scrolled", ImGui::GetItemRectMin(), ImGui::GetItemRectMax());
   end_sheet();

@@ -3,14 +3,16 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
+#include "web/base/fault_guard.h"
+#include "web/base/render/painter.h"
 #include "web/model/gallery/lesson_lists.h"
 #include "web/model/gallery/offers.h"
 #include "web/views/common/panel.h"
 #include "web/views/figure/standalone_figure.h"
-#include "web/views/gallery/miniature.h"
 
 namespace netsplit {
 
@@ -33,7 +35,7 @@ class Gallery {
   void refresh();
   /// What was read so far.
   std::span<const GalleryEntry> entries() const { return entries_; }
-  /// Clears `open` when it is closed. Without motion no picture plays.
+  /// Clears `open` when it is closed. Without motion the figure does not play by itself.
   void draw(const PanelContext& context, bool reduced_motion, bool& open);
   /// What is listed, for screen readers and keyboards: JSON that web/page/gallery.js turns into links.
   const std::string& list() const { return list_; }
@@ -44,8 +46,8 @@ class Gallery {
   std::string place() const;
   /// REQUIRES: `open` was called, which would otherwise undo this.
   void go_to(std::string_view place);
-  /// A picture is still to be made, or plays: the next frames are needed.
-  bool working() const { return making_ || playing_ || figure_moves_ || stale_; }
+  /// A picture is still to be made, or the figure plays: the next frames are needed.
+  bool working() const { return making_ || figure_moves_ || stale_; }
   /// The newly focused item, in words. Each is returned once.
   std::optional<std::string> news();
   /// Called when the WebGL context, and all its objects, were lost.
@@ -63,13 +65,10 @@ class Gallery {
   };
   /// The run that a picture shows, or a sentence on why it failed.
   struct Picture {
-    std::shared_ptr<CardPicture> diagrams;
-    std::unique_ptr<Miniature> nodes;  ///< Of an own scenario that has no diagrams.
+    std::shared_ptr<CardPicture> card;
     std::string fault;
     bool needs_workbench = false;  ///< This player cannot load its scenario.
     bool ready() const;
-    /// Does one slice of work. False when there is no more to do.
-    bool advance();
   };
   /// A picture that was asked for in this frame.
   struct Wish {
@@ -136,7 +135,7 @@ class Gallery {
   void draw_card(const PanelContext& context, const GalleryEntry& entry, ImVec2 size, bool row);
   // gallery_pictures.cpp
   void wish(const GalleryEntry& entry, ImVec2 min, ImVec2 max);
-  void draw_pictures(const PanelContext& context, bool reduced_motion);
+  void draw_pictures(const PanelContext& context);
   void make_pictures(FaultGuard& faults);
   void begin_picture(Picture& picture, const std::string& scenario) const;
   /// Whether the text of a scenario is there. If it is not, it is asked for.
@@ -174,7 +173,6 @@ class Gallery {
   Painter painter_;
   float room_ = 0;  ///< width of what is scrolled
   bool making_ = false;
-  bool playing_ = false;
   std::optional<float> scroll_to_;
   float scroll_ = 0;
   bool keeps_scroll_ = false;  ///< Moving the focus to `pointed_at_` must not scroll.

@@ -16,7 +16,6 @@ namespace {
 
 constexpr double kLeastBudget = 0.004;  ///< Seconds per frame for making pictures.
 constexpr float kPictureMargin = 8;
-constexpr std::uint64_t kSlice = 200;
 constexpr std::size_t kMostPictures = 32;  ///< each holds a run of some megabytes
 
 /// The name of a scenario's picture in FaultGuard.
@@ -24,19 +23,16 @@ std::string part_of(const std::string& scenario) { return "picture/" + scenario;
 
 }  // namespace
 
-bool Gallery::Picture::ready() const { return diagrams ? diagrams->ready() : nodes && nodes->ready(); }
-
-bool Gallery::Picture::advance() { return diagrams ? !diagrams->advance() : nodes && !nodes->advance(kSlice); }
+bool Gallery::Picture::ready() const { return card && card->ready(); }
 
 void Gallery::wish(const GalleryEntry& entry, ImVec2 min, ImVec2 max) {
   if (!entry.error.empty() || !ImGui::IsRectVisible(min, max)) return;
   wishes_.push_back({&entry, min, max, ImGui::IsMouseHoveringRect(min, max) && ImGui::IsWindowHovered()});
 }
 
-void Gallery::draw_pictures(const PanelContext& context, bool reduced_motion) {
+void Gallery::draw_pictures(const PanelContext& context) {
   ImDrawList& out = *ImGui::GetWindowDrawList();
-  std::vector<PlacedMiniature> placed;
-  playing_ = false;
+  remove_marks(painter_);
   for (const Wish& w : wishes_) {
     const auto found = pictures_.find(w.entry->name);
     if (found != pictures_.end() && !found->second.fault.empty()) {
@@ -50,33 +46,15 @@ void Gallery::draw_pictures(const PanelContext& context, bool reduced_motion) {
     }
     const Box box{{w.min.x, w.min.y}, {w.max.x, w.max.y}};
     context.ui.log.add("gallery.picture." + w.entry->name, w.min, w.max);
-    if (const CardPicture* diagrams = found->second.diagrams.get()) {
-      context.ui.log.add("home.diagrams." + w.entry->name, w.min, w.max);
-      const auto paint = [&] {
-        diagrams->paint(out, context.ui.theme, box.grown(-kPictureMargin),
-                        w.entry->has_lesson() && !w.entry->finished());
-      };
-      const int clips = out._ClipRectStack.Size;
-      const auto reason = context.faults.attempt(part_of(w.entry->name), paint);
-      while (out._ClipRectStack.Size > clips) out.PopClipRect();
-      if (!reason) continue;
-      give_up(found->second, *reason, context.faults);
-      context.ask(request::Work{});
-      continue;
-    }
-    Miniature& picture = *found->second.nodes;
-    placed.push_back({&picture, box, part_of(w.entry->name), {}});
-    if (w.hovered && !reduced_motion && !context.ui.touch && !picture.finished()) {
-      const auto play = [&] { picture.play(std::min(1.0 / 30, static_cast<double>(ImGui::GetIO().DeltaTime))); };
-      placed.back().fault = context.faults.attempt(placed.back().part, play).value_or("");
-      playing_ = true;
-    }
-  }
-  paint_miniatures(placed, context.ui, painter_, out, context.faults);
-  for (const PlacedMiniature& p : placed) {
-    if (p.fault.empty()) continue;
-    const auto is_it = [&](const auto& picture) { return picture.second.nodes.get() == p.picture; };
-    give_up(std::find_if(pictures_.begin(), pictures_.end(), is_it)->second, p.fault, context.faults);
+    CardPicture& card = *found->second.card;
+    if (card.has_diagrams()) context.ui.log.add("home.diagrams." + w.entry->name, w.min, w.max);
+    const bool withholds = w.entry->has_lesson() && !w.entry->finished();
+    const auto paint = [&] { card.paint(out, context.ui, painter_, box.grown(-kPictureMargin), withholds); };
+    const int clips = out._ClipRectStack.Size;
+    const auto reason = context.faults.attempt(part_of(w.entry->name), paint);
+    while (out._ClipRectStack.Size > clips) out.PopClipRect();
+    if (!reason) continue;
+    give_up(found->second, *reason, context.faults);
     context.ask(request::Work{});  // Shows the failure at once.
   }
 }
@@ -84,10 +62,7 @@ void Gallery::draw_pictures(const PanelContext& context, bool reduced_motion) {
 void Gallery::give_up(Picture& picture, std::string_view reason, FaultGuard& faults) {
   picture.fault = trf("This picture failed: {}.", reason);
   // Destroying a half-updated run may fail too.
-  faults.attempt({}, [&] {
-    picture.diagrams.reset();
-    picture.nodes.reset();
-  });
+  faults.attempt({}, [&] { picture.card.reset(); });
 }
 
 bool Gallery::has_fetched(const std::string& scenario) {
@@ -98,14 +73,13 @@ bool Gallery::has_fetched(const std::string& scenario) {
 }
 
 void Gallery::begin_picture(Picture& picture, const std::string& scenario) const {
-  const auto begin = [&](std::shared_ptr<const Scenario> whole) {
-    picture.diagrams = CardPicture::of(*whole);
-    if (!picture.diagrams) picture.nodes = std::make_unique<Miniature>(std::move(whole));
-  };
-  if (const auto own = own_.find(scenario); own != own_.end()) return begin(own->second);
-  auto loaded = load_builtin(scenario);
-  if (auto* whole = std::get_if<Scenario>(&loaded))
-    begin(std::make_shared<const Scenario>(std::move(*whole)));
+  if (const auto own = own_.find(scenario); own != own_.end()) {
+    picture.card = CardPicture::of(*own->second);
+    return;
+  }
+  const auto loaded = load_builtin(scenario);
+  if (const auto* whole = std::get_if<Scenario>(&loaded))
+    picture.card = CardPicture::of(*whole);
   else if (has_all_scenario_texts())
     picture.fault = trf("This picture failed: {}.", std::get<InputError>(loaded).line());
   else
@@ -138,8 +112,8 @@ void Gallery::make_pictures(FaultGuard& faults) {
     if (spent() >= budget) return;
     Picture& picture = pictures_[name];
     const auto reason = faults.attempt(part_of(name), [&] {
-      if (!picture.diagrams && !picture.nodes) begin_picture(picture, name);
-      while (picture.advance() && spent() < budget) {}
+      if (!picture.card) begin_picture(picture, name);
+      while (picture.card && !picture.card->advance() && spent() < budget) {}
     });
     if (reason) give_up(picture, *reason, faults);
   }
