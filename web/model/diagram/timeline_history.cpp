@@ -6,6 +6,7 @@
 #include "core/contracts/facts/cut.h"
 #include "core/contracts/facts/status.h"
 #include "core/protocols/facts.h"
+#include "core/scenario/measures/measure.h"
 
 namespace netsplit::diagram::timeline {
 namespace {
@@ -23,6 +24,14 @@ std::size_t forget_older_half(std::vector<T>& items, std::size_t most) {
   if (items.size() < most) return 0;
   items.erase(items.begin(), items.begin() + static_cast<std::ptrdiff_t>(most / 2));
   return most / 2;
+}
+
+/// False for a caption that consists of measures, none of which the node has.
+bool has_value(const Step& step, std::string_view caption, NodeId node) {
+  const std::vector<TextPart> parts = parts_of(caption);
+  return std::any_of(parts.begin(), parts.end(), [&](const TextPart& part) {
+    return !part.names_measure || step.reader().values().read(part.text, {node});
+  });
 }
 
 }  // namespace
@@ -51,7 +60,6 @@ Bar* History::bar(std::size_t number) {
 
 void History::add(Stamp stamp) {
   forget_older_half(content_.stamps, kMostStamps);
-
   content_.stamps.push_back(std::move(stamp));
   has_news_ = true;
 }
@@ -268,10 +276,9 @@ void History::follow_values(const Step& step) {
   for (const NodeId node : shown_) {
     Look value;
     for (const LessonPicture::Node& entry : picture_.nodes)
-      if (value.text.empty() && !entry.caption.text.empty() && entry.node == step.world().host(node).name &&
-          step.reader().values().holds(entry.caption.shown_if, {node}))
+      if (value.text.empty() && entry.node == step.world().host(node).name &&
+          step.reader().values().holds(entry.caption.shown_if, {node}) && has_value(step, entry.caption.text, node))
         value = filled(step, entry.caption, {node});
-    if (value.text == "–") value = {};
     if (!value.text.empty() && value.tone == Tone::plain && value.hues[0] == Look::kNoHue &&
         content_.values.size() < kMostValues) {
       value.hues[0] = static_cast<int>(content_.values.size());

@@ -47,4 +47,11 @@ void Standings::follow(const Timeline& timeline) {
   }
 }
 
+std::string_view plain_word(const Standing& standing) {
+  if (standing.word == "pre-candidate") return "seeks votes";
+  if (standing.word == "waits") return "waiting";
+  if (standing.word == "content") return "satisfied";
+  return standing.word;
+}
+
 }  // namespace netsplit

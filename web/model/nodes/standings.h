@@ -1,4 +1,5 @@
 #pragma once
+#include <string_view>
 #include <vector>
 
 #include "core/timeline/standing.h"
@@ -34,5 +35,8 @@ class Standings {
   RecordId seen_ = 0;
   std::uint64_t steps_ = 0;
 };
+
+/// Its word as readers see it. A role cannot change its own, because lessons test for it.
+std::string_view plain_word(const Standing& standing);
 
 }  // namespace netsplit

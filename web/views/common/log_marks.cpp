@@ -7,14 +7,22 @@
 namespace netsplit {
 namespace {
 
-constexpr std::string_view kEndOfLog = "log end";
-
 LogMark::Kind kind_of_offset(std::string_view name) {
   using Kind = LogMark::Kind;
   if (name == "log start") return Kind::start;
-  if (name == kEndOfLog) return Kind::end;
+  if (name == "log end") return Kind::end;
   if (name == "high watermark") return Kind::committed;
   return name == "last stable offset" ? Kind::stable : Kind::reader;
+}
+
+std::string marks_in_words(const Described& group) {
+  // Its first field says what a replica is: "leader".
+  const Described* standing = group.children.empty() ? nullptr : &group.children.front();
+  if (standing && (standing->kind != Described::Kind::field || standing->number)) standing = nullptr;
+  std::string out = standing ? standing->text : std::string();
+  for (const LogMark& mark : marks_of(group))
+    out += fmt::format("{}{} {}", out.empty() ? "" : ", ", mark.name, mark.position);
+  return out;
 }
 
 }  // namespace
@@ -27,26 +35,10 @@ bool has_offsets(const Described& group) {
 
 std::vector<LogMark> marks_of(const Described& around) {
   std::vector<LogMark> marks;
-  constexpr std::string_view kIndex = " index";
-  for (const Described& child : around.children) {
-    if (!child.number || *child.number < 0) continue;
-    const auto position = static_cast<std::uint64_t>(*child.number);
-    if (is_offset(child)) marks.push_back({child.name, position, kind_of_offset(child.name)});
-    // The last index is visible anyway.
-    else if (position > 0 && child.name.ends_with(kIndex) && child.name != "last index")
-      marks.push_back({child.name.substr(0, child.name.size() - kIndex.size()), position});
-  }
+  for (const Described& child : around.children)
+    if (is_offset(child) && *child.number >= 0)
+      marks.push_back({child.name, static_cast<std::uint64_t>(*child.number), kind_of_offset(child.name)});
   return marks;
-}
-
-std::string marks_in_words(const Described& group) {
-  // Its first field says what a replica is: "leader".
-  const Described* standing = group.children.empty() ? nullptr : &group.children.front();
-  if (standing && (standing->kind != Described::Kind::field || standing->number)) standing = nullptr;
-  std::string out = standing ? standing->text : std::string();
-  for (const LogMark& mark : marks_of(group))
-    out += fmt::format("{}{} {}", out.empty() ? "" : ", ", mark.name, mark.position);
-  return out;
 }
 
 std::string logs_in_words(const Described& role) {
@@ -68,7 +60,6 @@ void draw_offset(ImDrawList& out, const Theme& theme, LogMark::Kind kind, float 
   using Kind = LogMark::Kind;
   const float half = size * 0.85f;
   switch (kind) {
-    case Kind::entry: break;
     case Kind::start:
     case Kind::end: out.AddRectFilled({x - 1, top}, {x + 1, bottom}, theme.colours.muted); break;
     case Kind::committed:

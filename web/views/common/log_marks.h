@@ -13,13 +13,12 @@ namespace netsplit {
 /// Roles that answer this contract keep logs with offsets: only their scenarios are searched for such.
 inline constexpr std::string_view kLogContract = "log";
 
+/// An offset. It stands before the cell of its position.
 struct LogMark {
-  /// An `entry` is named by its index: "commit index". All others are offsets, and stand before the cell of their position.
-  enum class Kind : std::uint8_t { entry, start, end, committed, stable, reader };
+  enum class Kind : std::uint8_t { start, end, committed, stable, reader };
   std::string name;
   std::uint64_t position = 0;
-  Kind kind = Kind::entry;
-  bool operator==(const LogMark&) const = default;
+  Kind kind = Kind::reader;
 };
 
 /// The marks among the fields of the group that contains a log.
@@ -29,9 +28,7 @@ bool is_offset(const Described& field);
 /// A group with such fields: a replica of a partition.
 bool has_offsets(const Described& group);
 
-/// "leader, log start 0, log end 57, high watermark 55"
-std::string marks_in_words(const Described& group);
-/// The same for each of a role's logs, after its name. Empty for a role without logs.
+/// For each of a role's logs, after its name: "leader, log start 0, log end 57". Empty for a role without logs.
 std::string logs_in_words(const Described& role);
 
 /// Draws the box of a log entry: filled once it is committed. `outline` replaces the usual one, to mark the entry.

@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <array>
 
-#include "core/timeline/description.h"
+#include "core/timeline/message_brief.h"
 #include "web/base/format.h"
 #include "web/base/words.h"
 #include "web/views/diagram/timeline/timeline_sheet.h"
@@ -14,18 +14,7 @@ constexpr std::size_t kMostDrawnBars = 600;
 /// With more bars than this, an operation's fields are not worth reading in each frame.
 constexpr std::size_t kMostWordedBars = 48;
 constexpr std::size_t kMostDrawnStamps = 40;
-
-/// The first fields of a value that are words, as in "put price $20".
-std::string in_brief(const Value& value, const World& world) {
-  constexpr std::size_t kLongest = 28;
-  std::string all;
-  if (!value) return all;
-  for (const Described& field : describe_value(value, names_in(world)).children)
-    if (!field.number && !field.text.empty() && field.text != "yes" && field.text != "no" &&
-        all.size() + field.text.size() < kLongest)
-      all += (all.empty() ? "" : " ") + field.text;
-  return all;
-}
+constexpr std::size_t kLongestOnBar = 28;
 
 }  // namespace
 
@@ -64,8 +53,8 @@ void Sheet::place_bars() {
 std::string Sheet::words_of(const Bar& bar) const {
   if (!look_now(bar).text.empty() || bar.kind != Bar::Kind::operation) return look_now(bar).text;
   if (bars_.size() > kMostWordedBars || subject_.spec.timeline) return {};
-  std::string asked = in_brief(bar.request, moment_.world());
-  const std::string got = bar.end <= moment_.now ? in_brief(bar.result, moment_.world()) : std::string();
+  std::string asked = message_in_brief(bar.request, moment_.world(), kLongestOnBar);
+  const std::string got = bar.end <= moment_.now ? message_in_brief(bar.result, moment_.world(), kLongestOnBar) : "";
   if (asked.empty() && bar.request) asked = humanize(bar.request.name());
   return got.empty() ? asked : asked + ": " + got;
 }

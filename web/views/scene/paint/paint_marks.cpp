@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "icons.h"
+#include "web/model/diagram/queue_history.h"
 #include "web/views/common/node_identity.h"
 #include "web/views/scene/paint/paint.h"
 
@@ -170,7 +171,7 @@ NodeLook look_of(const Picture& p, NodeId id) {
   const Standing& standing = p.standings.of(id);
   NodeLook look;
   look.tone = standing.tone;
-  look.word = standing.word;
+  look.word = plain_word(standing);
   look.glyph = identity_icon(world, p.context.picture.get(), id, standing.word);
   if (p.context.in_lesson) look.identity = identity_colour(p.theme(), world, p.context.picture.get(), id);
   if (p.dims(id)) look.opacity = 0.4f;
@@ -189,15 +190,10 @@ NodeLook look_of(const Picture& p, NodeId id) {
     look.tone = Tone::waiting;
     look.word = "ejected";
     look.glyph = ICON_BAN;
-  } else if ((look.word == "idle" || look.word == "busy") && p.traffic.answers.is_failing(id)) {
+  } else if (look.tone != Tone::good && look.tone != Tone::bad && p.traffic.answers.is_failing(id) &&
+             !diagram::is_client(world, id)) {
     look.tone = Tone::bad;
     look.word = "failing";
-  } else if (look.word == "pre-candidate") {
-    look.word = "seeks votes";
-  } else if (look.word == "waits") {
-    look.word = "waiting";
-  } else if (look.word == "content") {
-    look.word = "satisfied";
   }
   if (p.lesson) reword(*p.context.picture, standing, look);
   look.broke_a_claim = !p.lesson && !p.context.hides_violations &&
