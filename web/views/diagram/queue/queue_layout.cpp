@@ -5,6 +5,7 @@
 #include <span>
 
 #include "core/protocols/facts.h"
+#include "web/base/layers.h"
 
 namespace netsplit::diagram::queue {
 namespace {
@@ -59,17 +60,19 @@ bool calls(const Station& caller, const Station& callee) {
 
 /// By the longest chain of calls that leads to each.
 void sort_by_depth(std::vector<Station>& stations) {
-  constexpr int kMostTiers = 5;
-  std::vector<int> depths;
-  for (const Station& station : stations) depths.push_back(station.is_client ? 0 : 1);
-  for (int tier = 1; tier < kMostTiers; ++tier)
-    for (std::size_t a = 0; a < stations.size(); ++a)
-      for (std::size_t b = 0; depths[a] == tier && b < stations.size(); ++b)
-        if (calls(stations[a], stations[b]) && !calls(stations[b], stations[a])) depths[b] = tier + 1;
+  constexpr std::size_t kMostTiers = 5;
+  std::vector<std::vector<std::size_t>> callees(stations.size());
+  for (std::size_t a = 0; a < stations.size(); ++a)
+    for (std::size_t b = 0; !stations[a].is_client && b < stations.size(); ++b)
+      if (calls(stations[a], stations[b]) && !calls(stations[b], stations[a])) callees[a].push_back(b);
+  std::vector<std::size_t> tiers = longest_path_layers(callees);
+  // Clients that nobody calls have the first tier to themselves.
+  for (std::size_t i = 0; i < stations.size(); ++i)
+    if (!stations[i].is_client || tiers[i] > 0) tiers[i] = std::min(tiers[i] + 1, kMostTiers);
   std::vector<Station> sorted;
-  for (int tier = 0; tier <= kMostTiers; ++tier)
+  for (std::size_t tier = 0; tier <= kMostTiers; ++tier)
     for (std::size_t i = 0; i < stations.size(); ++i)
-      if (depths[i] == tier) sorted.push_back(std::move(stations[i]));
+      if (tiers[i] == tier) sorted.push_back(std::move(stations[i]));
   stations = std::move(sorted);
 }
 
