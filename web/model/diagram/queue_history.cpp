@@ -34,10 +34,7 @@ class QueueHistory::Report final : public resource::Reader {
     using Type = resource::Kind;
     const auto slots = static_cast<std::uint32_t>(std::min(reading.capacity, 1e6));
     if (reading.kind == Type::cache) cached = reading.in_use;
-    if (reading.kind == Type::bulkhead && capacity.walled == 0) {
-      capacity.walled = slots;
-      capacity.walled_for = reading.peer;
-    }
+    if (reading.kind == Type::bulkhead && capacity.walled == 0) capacity.walled = slots;
     // Of several limits, the tightest one is drawn.
     const bool limits = reading.kind == Type::threads || reading.kind == Type::pool;
     if (!limits || slots == 0 || (capacity.slots > 0 && capacity.slots <= slots)) return;

@@ -60,8 +60,7 @@ class QueueHistory {
     Of of = Of::nothing;
     std::uint32_t slots = 0;
     NodeId peer = kNobody;     ///< Where the connections lead.
-    std::uint32_t walled = 0;  ///< So many of the slots may be used for calls to `walled_for`; 0 without a bulkhead.
-    NodeId walled_for = kNobody;
+    std::uint32_t walled = 0;  ///< So many of the slots may be used for calls to one peer; 0 without a bulkhead.
     bool operator==(const Capacity&) const = default;
   };
   /// The outcomes of a client's operations.

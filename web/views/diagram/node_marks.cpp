@@ -50,13 +50,13 @@ std::string node_sentence(const NodeLook& look) {
   return words;
 }
 
-void paint_name_and_status(Canvas& canvas, const NodeLook& look, const Box& box, Type::Align align) {
-  const Type status{look.tone == Tone::plain ? canvas.colours().muted : canvas.tone(look.tone), 14, false, align};
+void paint_name_and_status(Canvas& canvas, const NodeLook& look, const Box& box) {
+  const Type status{look.tone == Tone::plain ? canvas.colours().muted : canvas.tone(look.tone), 14};
   const bool two_lines = !look.status.empty() && box.size().y >= 30;
   const float middle = box.centre().y;
   const float line = std::min(18.0f, box.size().y / 2);
   canvas.name_in(two_lines ? Box{{box.min.x, middle - line}, {box.max.x, middle}} : box, look.name,
-                 {.size = box.size().y >= 44 && !canvas.is_narrow() ? 17 : 14, .bold = true, .align = align});
+                 {.size = box.size().y >= 44 && !canvas.is_narrow() ? 17 : 14, .bold = true});
   if (!two_lines) return;
   const Box below{{box.min.x, middle}, {box.max.x, middle + line}};
   // What follows a comma is detail, which the tooltip still has.
@@ -124,19 +124,10 @@ Point paint_node_label(Canvas& canvas, const NodeLook& look, NodeId node, const 
   const float radius = std::clamp(box.size().y / 2 - 3, 5.0f, canvas.is_narrow() ? 14.0f : 21.0f);
   const Point centre{box.min.x + radius + 2, box.centre().y};
   paint_disc(canvas, look, centre, radius);
-  paint_name_and_status(canvas, look, {{centre.x + radius + (radius > 14 ? 10.0f : 6.0f), box.min.y}, box.max},
-                        Type::Align::left);
+  paint_name_and_status(canvas, look, {{centre.x + radius + (radius > 14 ? 10.0f : 6.0f), box.min.y}, box.max});
   canvas.explain(box, node_sentence(look));
   canvas.node(box, node);
   return centre;
-}
-
-void paint_node_box(Canvas& canvas, const NodeLook& look, NodeId node, const Box& box) {
-  const ImU32 line = look.tone == Tone::bad ? canvas.tone(Tone::bad) : canvas.colours().faint;
-  canvas.box(box, {look.down ? 0 : canvas.colours().node_fill, line, 1.5f, look.down, 10});
-  paint_name_and_status(canvas, look, {box.min + Point{4, 1}, box.max - Point{4, 1}}, Type::Align::centre);
-  canvas.explain(box, node_sentence(look));
-  canvas.node(box, node);
 }
 
 std::vector<Packet> packets_to_draw(const Moment& moment) {

@@ -25,8 +25,6 @@ NodeLook look_of(const Moment& moment, const Subject& subject, NodeId node);
 void paint_disc(Canvas& canvas, const NodeLook& look, Point centre, float radius);
 /// A row's label: the disc, and beside it the name over the status, as far as they fit. Returns the disc's centre.
 Point paint_node_label(Canvas& canvas, const NodeLook& look, NodeId node, const Box& box);
-/// A frame with the name over the status in its middle.
-void paint_node_box(Canvas& canvas, const NodeLook& look, NodeId node, const Box& box);
 
 /// Those in flight, oldest first. None if they are thousands, which would hide the diagram and cost it its frames.
 std::vector<Packet> packets_to_draw(const Moment& moment);
