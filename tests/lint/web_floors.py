@@ -59,14 +59,22 @@ def check_canvas(all_files: list[str]) -> Iterator[str]:
     """In the pictures of a run only Canvas draws, so that each has words and is tested for overlaps."""
     pictures = (
         "web/views/aws/aws_pictures.",
+        "web/views/dashboard/alert_timeline.",
+        "web/views/dashboard/charts.",
+        "web/views/dashboard/figures.",
         "web/views/diagram/",
         "web/views/draw/parts_",
+        "web/views/explore/state_graph.",
         "web/views/history/history.",
         "web/views/mesh/call_graph_picture.",
+        "web/views/plots/chart_painter.",
+        "web/views/plots/plots.",
+        "web/views/plots/replay_chart.",
         "web/views/scene/lesson/",
         "web/views/scene/paint/",
         "web/views/spacetime/",
         "web/views/state/run_lanes.",
+        "web/views/sweep/curves.",
         "web/views/timeline/",
         "web/views/trace_search/service_graph.",
     )

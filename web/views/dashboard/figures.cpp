@@ -59,7 +59,7 @@ void paint_figure(Canvas& canvas, const Panel& panel, const PanelReading& readin
     y += height;
   };
   write(value_words(panel, value), 24,
-        {tone == Tone::plain ? 0 : canvas.tone(tone), ring && radius < 56 ? 14 : 17, true, Align::centre});
+        {tone == Tone::plain ? 0 : canvas.tone(tone), ring && radius < 56 ? 14 : 22, true, Align::centre});
   if (reading.compares) write(trf("true {}", value_words(panel, truth)), 16, {0, 12, false, Align::centre});
   if (named) write(curve.name, 16, {canvas.colours().muted, 12, false, Align::centre});
 }

@@ -141,7 +141,8 @@ ImFont* Canvas::font_of(const Type& type) const {
   const Fonts& fonts = theme_.fonts;
   if (type.size <= 12) return type.bold ? fonts.semibold12 : fonts.regular12;
   if (type.size <= 14) return type.bold ? fonts.semibold14 : fonts.regular14;
-  return type.bold ? fonts.semibold17 : fonts.regular17;
+  if (type.size <= 17) return type.bold ? fonts.semibold17 : fonts.regular17;
+  return fonts.semibold22;
 }
 
 float Canvas::width_of(std::string_view text, const Type& type) const { return text_width(font_of(type), text); }
@@ -190,7 +191,7 @@ bool Canvas::text_in(const Box& box, std::string_view text, Type type) {
   const auto fits = [&] {
     return width_of(text, type) <= box.size().x && static_cast<float>(type.size) <= box.size().y;
   };
-  while (!fits() && type.size > 12) type.size = type.size > 14 ? 14 : 12;
+  while (!fits() && type.size > 12) type.size = type.size > 17 ? 17 : type.size > 14 ? 14 : 12;
   if (!fits()) return false;
   const float x = type.align == Type::Align::left    ? box.min.x
                   : type.align == Type::Align::right ? box.max.x

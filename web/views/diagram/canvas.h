@@ -36,7 +36,7 @@ struct Stroke {
 struct Type {
   enum class Align : std::uint8_t { left, centre, right };
   ImU32 colour = 0;  ///< 0: that of ordinary text.
-  int size = 14;     ///< 12, 14 or 17.
+  int size = 14;     ///< 12, 14, 17, or 22, which is always bold.
   bool bold = false;
   Align align = Align::left;
   bool outlined = false;  ///< In the colour of the background, so that it can be read over lines.

@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "web/base/words.h"
+#include "web/views/diagram/canvas.h"
 #include "web/views/explore/explore_view.h"
 
 // The states around the present one, as a graph: one column for each choice.
@@ -13,13 +14,13 @@ namespace {
 constexpr float kAroundGraph = 28;
 
 /// The position of each state.
-std::vector<ImVec2> place(const search::Surroundings& around, ImVec2 min, ImVec2 max) {
+std::vector<Point> place(const search::Surroundings& around, Point min, Point max) {
   std::uint32_t levels = 1;
   for (const auto& state : around.states) levels = std::max(levels, state.level);
   std::vector<std::size_t> in_level(levels + 1);
   for (const auto& state : around.states) ++in_level[state.level];
   std::vector<std::size_t> met(levels + 1);
-  std::vector<ImVec2> places;
+  std::vector<Point> places;
   for (const auto& state : around.states) {
     const float column = static_cast<float>(state.level) / static_cast<float>(levels);
     const float row = (static_cast<float>(met[state.level]++) + 0.5f) / static_cast<float>(in_level[state.level]);
@@ -40,9 +41,9 @@ std::string words_to(const search::Surroundings& around, std::size_t to) {
   return {};
 }
 
-void draw_edge(ImDrawList& out, ImVec2 from, ImVec2 to, ImU32 colour, float width) {
-  const float bend = (to.x - from.x) * 0.5f;
-  out.AddBezierCubic(from, {from.x + bend, from.y}, {to.x - bend, to.y}, to, colour, width);
+Curve edge_between(Point from, Point to) {
+  const Point bend{(to.x - from.x) * 0.5f, 0};
+  return {from, from + bend, to - bend, to};
 }
 
 }  // namespace
@@ -58,19 +59,18 @@ std::optional<std::size_t> draw_state_graph(const PanelContext& context, const s
   context.ui.log.add("explore.graph", corner, {corner.x + room.x, corner.y + room.y});
   const auto places = place(around, {corner.x + kAroundGraph, corner.y + 12},
                             {corner.x + room.x - kAroundGraph, corner.y + room.y - 12});
-  ImDrawList& out = *ImGui::GetWindowDrawList();
+  const Box pane{{corner.x, corner.y}, {corner.x + room.x, corner.y + room.y}};
+  diagram::Meaning meaning;
+  diagram::Canvas canvas(*ImGui::GetWindowDrawList(), context.ui.theme, pane, meaning);
   const Palette& colours = context.colours();
   if (over) {
     pointed = 0;
-    float nearest = 14 * 14;
-    const ImVec2 mouse = ImGui::GetIO().MousePos;
+    float nearest = 14;
+    const Point mouse{ImGui::GetIO().MousePos.x, ImGui::GetIO().MousePos.y};
     for (std::size_t i = 1; i < places.size(); ++i) {
-      const float dx = places[i].x - mouse.x;
-      const float dy = places[i].y - mouse.y;
-      if (dx * dx + dy * dy < nearest) {
-        nearest = dx * dx + dy * dy;
-        pointed = i;
-      }
+      if (distance(places[i], mouse) >= nearest) continue;
+      nearest = distance(places[i], mouse);
+      pointed = i;
     }
   }
   if (pointed >= around.states.size()) pointed = 0;
@@ -78,7 +78,8 @@ std::optional<std::size_t> draw_state_graph(const PanelContext& context, const s
     for (const auto& edge : around.states[i].next) {
       if (edge.to == i) continue;
       const bool lit = pointed != 0 && (edge.to == pointed || i == pointed);
-      draw_edge(out, places[i], places[edge.to], lit ? colours.accent : faded(colours.muted, 0.35f), lit ? 2.0f : 1.0f);
+      canvas.curve(edge_between(places[i], places[edge.to]),
+                   {lit ? colours.accent : faded(colours.muted, 0.35f), lit ? 2.0f : 1.0f});
     }
   for (std::size_t i = 0; i < around.states.size(); ++i) {
     const auto& state = around.states[i];
@@ -86,13 +87,9 @@ std::optional<std::size_t> draw_state_graph(const PanelContext& context, const s
     const ImU32 ink = broken ? context.ui.theme.tone(Tone::bad) : state.level == 0 ? colours.accent : colours.muted;
     const float radius = radius_of(state);
     // A fully expanded state is a filled disc. A state with hidden successors is a ring.
-    if (state.looked_at || state.level == 0 || broken) {
-      out.AddCircleFilled(places[i], radius, ink);
-    } else {
-      out.AddCircleFilled(places[i], radius, colours.surface);
-      out.AddCircle(places[i], radius, ink, 0, 1.5f);
-    }
-    if (i == pointed && i != 0) out.AddCircle(places[i], radius + 4, colours.accent, 0, 2);
+    const bool is_filled = state.looked_at || state.level == 0 || broken;
+    canvas.circle(places[i], radius, is_filled ? diagram::Paint{ink} : diagram::Paint{colours.surface, ink});
+    if (i == pointed && i != 0) canvas.circle(places[i], radius + 4, {.line = colours.accent, .width = 2});
     if (state.level == 1)
       context.ui.log.add(fmt::format("explore.state.{}", i), {places[i].x - radius, places[i].y - radius},
                          {places[i].x + radius, places[i].y + radius});
