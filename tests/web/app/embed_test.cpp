@@ -187,10 +187,10 @@ TEST_CASE("what an address asks for in vain is said in one line that fits, at ev
 }
 
 TEST_CASE("an embed says over its picture that nobody is served, and nothing while all is well") {
-  for (const char* controls : {"none", "min"})
+  for (const auto& [view, controls] : {std::pair{"stage", "none"}, std::pair{"stage", "min"}, std::pair{"", "none"}})
     for (const ImVec2 size : kSizes) {
-      INFO(controls << " at " << size.x << " by " << size.y);
-      Desk desk(embed("stage", controls), nullptr, size);
+      INFO(view << ", " << controls << " at " << size.x << " by " << size.y);
+      Desk desk(embed(view, controls), nullptr, size);
       REQUIRE(desk.app->open_named("services/retry_storm"));
       desk.rest();
       CHECK_FALSE(desk.has_widget("stage.badge"));

@@ -1,6 +1,7 @@
 #include "web/model/diagram/queue_history.h"
 
 #include <algorithm>
+#include <bit>
 #include <set>
 
 #include "core/contracts/resource.h"
@@ -14,13 +15,14 @@ bool is_client(const World& world, NodeId node) {
   return role && role->contract.empty();
 }
 
-/// What a role says about its resources, and about the requests that it holds.
+/// What a role says about its resources, and about the requests that it holds. There may be thousands, at nearly every
+/// event, so nothing here allocates for a single request.
 class QueueHistory::Report final : public resource::Reader {
  public:
   struct Request {
     Name name;
-    std::vector<resource::Id> holds = {};
-    std::vector<resource::Id> needs = {};
+    bool holds_limit = false;
+    bool needs_limit = false;  ///< Or the machine, where there is no limit.
     NodeId awaits = kNobody;
     bool is_walled = false;  ///< It counts against a bulkhead.
   };
@@ -28,7 +30,14 @@ class QueueHistory::Report final : public resource::Reader {
   Report(const World& world, NodeId node) : world_(world), node_(node) {
     const RoleEntry* role = find_role(world.host(node).role_name);
     if (role && role->resources && !is_off(world.state(node))) role->resources(world.role(node), *this);
+    // Only now is it known which limit is the tightest.
+    for (const Use& use : uses_)
+      if (use.id == limit) (use.is_held ? requests[use.by].holds_limit : requests[use.by].needs_limit) = true;
+    std::sort(awaited.begin(), awaited.end());
+    by_name_.resize(std::bit_ceil(2 * requests.size() + 1));
+    for (const Request& request : requests) by_name_[place_of(request.name)] = &request;
   }
+  const Request* find(Name name) const { return by_name_[place_of(name)]; }
 
   void resource(const resource::Reading& reading) override {
     using Type = resource::Kind;
@@ -55,15 +64,15 @@ class QueueHistory::Report final : public resource::Reader {
     return static_cast<RequestNumber>(requests.size() - 1);
   }
   void waits(RequestNumber number, const resource::Wait& wait) override {
-    if (wait.what == resource::Wait::For::resource) requests[number].needs.push_back(wait.resource);
+    if (wait.what == resource::Wait::For::resource) uses_.push_back({number, wait.resource, false});
     if (wait.what != resource::Wait::For::answer) return;
     const AddressBook& addresses = world_.addresses();
     requests[number].awaits =
         addresses.empty() || wait.server == kNobody ? wait.server : addresses.resolve(node_, wait.server, world_.now());
-    awaited.insert(wait.id);
+    awaited.push_back(wait.id);
   }
   void holds(RequestNumber number, resource::Id id) override {
-    requests[number].holds.push_back(id);
+    uses_.push_back({number, id, true});
     requests[number].is_walled |= id.kind == resource::Kind::bulkhead;
   }
   Time elapsed() const override { return world_.clock(node_).elapsed(world_.now()); }
@@ -72,11 +81,8 @@ class QueueHistory::Report final : public resource::Reader {
   /// Nothing if the request is a task of the machine, which the role does not see waiting.
   std::optional<Stage> stage_of(const Request* held) const {
     if (!held) return std::nullopt;
-    const auto has = [](const std::vector<resource::Id>& ids, resource::Id id) {
-      return std::count(ids.begin(), ids.end(), id) > 0;
-    };
-    if (capacity.slots == 0) return has(held->needs, {}) ? std::nullopt : std::optional(Stage::held);
-    return has(held->holds, limit) ? Stage::working : has(held->needs, limit) ? Stage::waiting : Stage::held;
+    if (capacity.slots == 0) return held->needs_limit ? std::nullopt : std::optional(Stage::held);
+    return held->holds_limit ? Stage::working : held->needs_limit ? Stage::waiting : Stage::held;
   }
 
   Capacity capacity;
@@ -84,9 +90,25 @@ class QueueHistory::Report final : public resource::Reader {
   std::optional<double> cached;
   std::vector<NodeId> callees;
   std::vector<Request> requests;
-  std::set<std::uint64_t> awaited;
+  std::vector<std::uint64_t> awaited;  ///< Sorted.
 
  private:
+  struct Use {
+    RequestNumber by;
+    resource::Id id;
+    bool is_held;
+  };
+  /// Open addressing, with Fibonacci hashing.
+  std::size_t place_of(Name name) const {
+    const std::uint64_t key = name.second + (std::uint64_t{index_of(name.first)} << 20U);
+    for (auto place = static_cast<std::size_t>(key * 0x9E3779B97F4A7C15U >> 40U);; ++place) {
+      place &= by_name_.size() - 1;
+      if (!by_name_[place] || by_name_[place]->name == name) return place;
+    }
+  }
+
+  std::vector<Use> uses_;
+  std::vector<const Request*> by_name_;
   const World& world_;
   NodeId node_;
 };
@@ -232,15 +254,13 @@ struct QueueHistory::Present {
 
 /// The machine takes its tasks in order. So of those that the role does not report, only the newest can still be there.
 std::vector<QueueHistory::Present> QueueHistory::stages_at(const World& world, NodeId id, const Report& report) {
-  std::map<Name, const Report::Request*> reported;
-  for (const Report::Request& request : report.requests) reported[request.name] = &request;
   std::vector<Present> here;
+  here.reserve(progress_[index_of(id)].present.size());
   std::size_t tasks = 0;
   std::erase_if(progress_[index_of(id)].present, [&](std::uint64_t number) {
     Token* each = token(number);
     if (!each || each->gone != kForever) return true;
-    const auto found = each->message ? reported.end() : reported.find({each->from, each->id});
-    const Report::Request* held = found == reported.end() ? nullptr : found->second;
+    const Report::Request* held = each->message ? nullptr : report.find({each->from, each->id});
     here.push_back({each, held, report.stage_of(held)});
     if (!here.back().stage) ++tasks;
     return false;
@@ -264,8 +284,8 @@ void QueueHistory::place(const Step& step, NodeId id, const Report& report) {
   const std::vector<Present> here = stages_at(step.world(), id, report);
   std::set<std::uint32_t> taken;
   for (const Present& each : here)
-    if (const State state = latest_state(*each.token); each.stage == Stage::working && state.stage == Stage::working)
-      taken.insert(state.slot);
+    if (each.stage == Stage::working && latest_state(*each.token).stage == Stage::working)
+      taken.insert(latest_state(*each.token).slot);
   double waiting = 0;
   double kept = 0;
   for (const Present& each : here) {
@@ -290,14 +310,13 @@ void QueueHistory::place(const Step& step, NodeId id, const Report& report) {
 }
 
 void QueueHistory::read(const Step& step, NodeId id) {
-  // A report costs as much as it has requests, so a crowded node is read less often.
-  constexpr std::size_t kRequestsPerChange = 256;
   Progress& progress = progress_[index_of(id)];
   const bool is_up = !is_off(step.world().state(id));
   if (!progress.is_drawn ||
       (is_up && ++progress.unread * kRequestsPerChange < progress.present.size() + progress.calls.size()))
     return;
   progress.unread = 0;
+  effort_ += progress.present.size() + progress.calls.size();
   const Time now = step.now();
   const Report report(step.world(), id);
   Node& node = nodes_[index_of(id)];
@@ -310,7 +329,7 @@ void QueueHistory::read(const Step& step, NodeId id) {
   std::erase_if(progress.calls, [&](std::uint64_t number) {
     Token* call = token(number);
     if (!call || call->gone <= now || call->abandoned <= now) return true;
-    const bool is_awaited = report.awaited.contains(call->id);
+    const bool is_awaited = std::binary_search(report.awaited.begin(), report.awaited.end(), call->id);
     if (std::exchange(call->is_awaited, is_awaited) && !is_awaited) call->abandoned = now;
     return false;
   });

@@ -90,6 +90,10 @@ class QueueHistory {
   /// REQUIRES: a step has been observed.
   const Node& node(NodeId id) const { return nodes_[index_of(id)]; }
   bool is_empty() const { return nodes_.empty(); }
+  /// How often it has looked at an open request. That is most of its work.
+  std::uint64_t effort() const { return effort_; }
+  /// A report costs as much as it has requests. So a node with more than these is not read at each change.
+  static constexpr std::size_t kRequestsPerChange = 256;
 
  private:
   class Report;
@@ -129,6 +133,7 @@ class QueueHistory {
   std::vector<Kind> kinds_;
   std::vector<Node> nodes_;
   std::vector<Progress> progress_;
+  std::uint64_t effort_ = 0;
 };
 
 /// Whether it only asks, and serves nobody.

@@ -89,7 +89,7 @@ list(REMOVE_ITEM workbench_sources ${stage_sources} ${player_sources})
 
 netsplit_library(netsplit_stage SOURCES ${stage_sources} PRECOMPILE ${ui_headers} OPTIONS ${ui_options}
   INCLUDES "${NETSPLIT_GENERATED}/background"
-  HOT "web/base/" "web/model/diagram/(replay|log_)" "web/views/(common|scene)/"
+  HOT "web/base/" "web/model/diagram/(replay|log_|queue_)" "web/views/(common|scene)/"
   COLD_IN_PAGE "web/views/(common|scene)/" "web/base/(widgets|text)/"
   USES netsplit_lesson netsplit_shaders netsplit_fonts dep_imgui dep_md4c dep_opengl)
 netsplit_library(netsplit_player SOURCES ${player_sources} PRECOMPILE ${ui_headers} OPTIONS ${ui_options} USES netsplit_stage)

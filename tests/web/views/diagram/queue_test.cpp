@@ -1,8 +1,10 @@
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
+#include <set>
 
 #include "core/protocols/parts/service/service.h"
 #include "tests/web/views/diagram/easel.h"
+#include "web/model/diagram/queue_history.h"
 
 namespace netsplit::queue_test {
 namespace {
@@ -34,6 +36,31 @@ TEST_CASE("a queue has one token for each request that waits, and grows with the
   easel.withholds = true;
   easel.draw_end();
   CHECK_THAT(easel.said(), !ContainsSubstring("their callers gave up"));
+}
+
+TEST_CASE("the work for one change of a node is bounded, however long its queue has grown") {
+  using diagram::QueueHistory;
+  Easel easel;
+  easel.open(Easel::load("services/retry_storm"), DiagramKind::queue);
+  Timeline& shown = easel.timeline();
+  shown.seek(30s);
+  std::vector<NodeId> all;
+  for (std::size_t i = 0; i < shown.world().nodes(); ++i) all.push_back(node_id(i));
+  QueueHistory history;
+  std::uint64_t changes = 0;
+  diagram::Replay replay(easel.scenario(), shown, std::make_shared<LessonPicture>());
+  const auto observe = [&](const diagram::Step& step) {
+    history.observe(step, all);
+    std::set<NodeId> touched(step.changed.begin(), step.changed.end());
+    for (const auto& each : step.records) touched.insert(each.record.node);
+    changes += touched.size();
+  };
+  while (!replay.follow(easel.scenario(), shown, 1, observe)) continue;
+  double longest = 0;
+  for (const NodeId node : all) longest = std::max(longest, history.node(node).longest.at_or(30s, 0));
+  CHECK(longest > 4 * QueueHistory::kRequestsPerChange);
+  CHECK(history.effort() > changes);
+  CHECK(history.effort() <= changes * QueueHistory::kRequestsPerChange);
 }
 
 TEST_CASE("a request travels to its worker, and its reply travels back") {
