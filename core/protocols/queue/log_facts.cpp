@@ -53,6 +53,7 @@ std::vector<facts::LogEntry> last_jobs(const World& world, const Broker& broker)
   }
   for (std::size_t i = 0; i < std::min(broker.entries.size(), kMostLines); ++i) {
     const Broker::Entry& entry = broker.entries[i];
+    if (entry.place + facts::LogCopy::kMostEntries < broker.next_place) continue;
     facts::LogEntry* job = job_at(jobs, entry.place);
     if (job && entry.state == Broker::State::behind) job->handling.stage = JobStage::blocked;
     if (job && entry.state == Broker::State::out) job->handling = {JobStage::taken, entry.receives, entry.holder};
