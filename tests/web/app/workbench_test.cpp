@@ -252,6 +252,15 @@ TEST_CASE("the sentence says whether users get answers while a claim is broken",
              StartsWith("Users get answers, but a claim is broken. A message took effect twice"));
 }
 
+TEST_CASE("a client in a log's picture does not pass an old answer off as service") {
+  Desk desk;
+  REQUIRE(desk.app->open_named("kafka/last_replica_standing_cured"));
+  desk.app->seek_to(ms(17'333));
+  desk.arrive();
+  CHECK(desk.has_widget("diagram.text.not asking"));
+  CHECK_FALSE(desk.has_widget("diagram.text.was served"));
+}
+
 TEST_CASE("a client in a log's picture says how long it has waited") {
   Desk desk;
   REQUIRE(desk.app->open_named("raft/half_cut_leader"));

@@ -162,7 +162,7 @@ Headline headline_of(const Timeline& timeline, const Scenario& scenario, const R
   if (health.current)
     line = trouble_headline(*health.current, recent, *verdict.health, timeline);
   else if (recent.all() == 0 && verdict.health->clients.empty())
-    line = {verdict.tone, is_doubtful ? "" : trf("No user has sent a request. {}", verdict.sentence)};
+    line = {verdict.tone, is_doubtful ? "" : verdict.sentence};
   else if (recent.all() == 0)
     line = {Tone::plain, tr("No user has an answer yet.")};
   else if (latest.command && !faults.empty() && since_fault.ok + since_fault.bad == 0)

@@ -252,7 +252,7 @@ RunVerdict broken_claim(const Scenario& scenario, const Label& claim, Time at, c
                                         [&](const Objective& objective) { return objective.claim == claim.name; });
   const std::string name = is_objective || scenario.program ? std::string(claim.name) : humanize(claim.name);
   const std::string headline = claim.broken.empty() ? tr("Broken: ") + name : std::string(tr(claim.broken));
-  std::string sentence = trf("{}, at {}: {}.", headline, format_moment(at), why);
+  std::string sentence = trf("{}, at {}: {}.", headline, short_duration(at), why);
   if (scenario.expected.breaks(claim.name) && !scenario.program)
     sentence += tr(" This scenario is meant to show that.");
   return {Tone::bad, std::string(claim.name), headline, std::move(sentence), witness};

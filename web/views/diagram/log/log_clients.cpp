@@ -14,12 +14,19 @@ namespace {
 void tell_of_service(const Moment& moment, NodeId client, NodeLook& look) {
   constexpr OpId kRequestsLookedAt = 64;
   constexpr Duration kLongWait = ms(300);
+  constexpr Duration kLongAgo = ms(3000);
   const World& world = moment.world();
   for (OpId id = world.operations(); id > 0 && world.operations() - id < kRequestsLookedAt; --id) {
     const Operation* op = find_operation(moment.timeline.recorder(), id - 1);
     if (!op || op->client != client) continue;
     const bool waits = op->completed_record >= world.records();
     if (waits && moment.now - op->invoked < kLongWait) continue;
+    if (!waits && moment.now - op->completed > kLongAgo) {
+      // An old answer says nothing about the service now.
+      look.status = tr("not asking");
+      look.tone = Tone::plain;
+      return;
+    }
     const bool is_served = !waits && op->outcome == Outcome::ok;
     look.tone = is_served ? Tone::good : Tone::waiting;
     if (waits)
