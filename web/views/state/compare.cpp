@@ -3,14 +3,10 @@
 
 #include <algorithm>
 
-#include "core/protocols/facts.h"
 #include "icons.h"
 #include "web/base/format.h"
 #include "web/base/words.h"
 #include "web/model/nodes/shown_node.h"
-#include "web/views/common/node_identity.h"
-#include "web/views/diagram/log/log_diagram.h"
-#include "web/views/scene/paint/paint.h"
 #include "web/views/state/state.h"
 #include "web/views/state/switch_row.h"
 
@@ -21,7 +17,6 @@ constexpr float kAroundTable = 16;
 constexpr float kChoices = 84;  ///< x of the choices, beside "Compare" and "with"
 constexpr float kTableLabels = 200;
 constexpr float kTableRow = 22;
-constexpr float kLogPair = 140;
 
 }  // namespace
 
@@ -94,36 +89,6 @@ void StateView::draw_choices(const PanelContext& context) {
   ImGui::Dummy({0, 4});
   draw_left_choices(context);
   draw_right_choices(context);
-}
-
-/// Each log that both sides have.
-void StateView::draw_log_pairs(const PanelContext& context, const World& other, NodeId right) const {
-  const World& world = context.world();
-  const auto still = [&](const World& of, NodeId node, const facts::LogCopy& copy) {
-    const std::string when = other_.kind == Other::Kind::node     ? ""
-                             : &of == &world                      ? tr("now")
-                             : other_.kind == Other::Kind::future ? tr("other future")
-                                                                  : trf("at {}", format_moment(of.now()));
-    return diagram::LogStill{
-        node, {node_name(of, node), when, Tone::plain, identity_icon(of, nullptr, node, {})}, copy};
-  };
-  const LivePicture live;
-  const std::vector<facts::LogCopy> others = facts_of<facts::LogCopy>(other, right);
-  for (const facts::LogCopy& own : facts_of<facts::LogCopy>(world, left_)) {
-    const auto theirs = std::find_if(others.begin(), others.end(), [&](const auto& c) { return c.log == own.log; });
-    if (theirs == others.end()) continue;
-    ImGui::Dummy({ImGui::GetContentRegionAvail().x - kAroundTable, kLogPair});
-    const Box room{point(ImGui::GetItemRectMin()), point(ImGui::GetItemRectMax())};
-    context.ui.log.add("compare.log" + own.log, px(room.min), px(room.max));
-    diagram::Meaning meaning;
-    diagram::Canvas canvas(*ImGui::GetWindowDrawList(), context.ui.theme, room, meaning);
-    diagram::paint_log_stills({context.scenario, context.timeline, live, world.now()}, canvas, still(world, left_, own),
-                              still(other, right, *theirs));
-    const auto is_pointed = [](const auto& mark) { return mark.box.contains(point(ImGui::GetMousePos())); };
-    if (const auto mark = std::find_if(meaning.marks.begin(), meaning.marks.end(), is_pointed);
-        mark != meaning.marks.end() && ImGui::IsItemHovered())
-      tooltip_beside(context.ui, px(mark->box.min), px(mark->box.max), mark->words);
-  }
 }
 
 /// One line per difference: the field and its two values.

@@ -4,18 +4,12 @@
 
 #include <algorithm>
 #include <array>
-#include <utility>
 
-#include "core/contracts/facts/log.h"
-#include "core/protocols/facts.h"
-#include "core/scenario/teaching/default_diagram.h"
 #include "icons.h"
 #include "web/base/format.h"
 #include "web/base/words.h"
 #include "web/model/nodes/shown_node.h"
-#include "web/views/common/withheld_verdict.h"
 #include "web/views/panels/inspector_widgets.h"
-#include "web/views/scene/paint/paint.h"
 
 namespace netsplit {
 namespace {
@@ -48,7 +42,8 @@ void StateView::follow(const PanelContext& context) {
     future_.forget();
     other_ = {};
     left_ = node_id(0);
-    logs_counted_at_ = kNoRecord;
+    logs_read_at_.reset();
+    pulled_.clear();
   }
   known_.resize(context.world().nodes());
 }
@@ -83,34 +78,6 @@ std::vector<std::vector<NodeId>> StateView::groups(const World& world) const {
       at->push_back(node_id(n));
   }
   return out;
-}
-
-void StateView::draw_logs(const PanelContext& context) {
-  constexpr float kLogRow = 48;
-  constexpr float kMostLogHeight = 720;
-  const World& world = context.world();
-  if (std::exchange(logs_counted_at_, world.records()) != world.records()) {
-    log_copies_ = 0;
-    for (std::size_t n = 0; n < world.nodes(); ++n) log_copies_ += facts_of<facts::LogCopy>(world, node_id(n)).size();
-  }
-  if (log_copies_ == 0) return;
-  const StageContext stage{.timeline = context.timeline,
-                           .scenario = context.scenario,
-                           .selection = context.selection,
-                           .ui = context.ui,
-                           .index = context.index,
-                           .hides_violations = withholds_verdict(context),
-                           .paused = true,
-                           .picture = picture_of(DiagramKind::log, false)};
-  const Point corner = point(ImGui::GetCursorScreenPos());
-  const Point size{ImGui::GetContentRegionAvail().x,
-                   std::min(kMostLogHeight, kLogRow * static_cast<float>(log_copies_ + 2))};
-  logs_.follow(stage);
-  if (const NodeId tapped = logs_.draw(stage, {}, {corner, corner + size}).tapped; tapped != kNobody)
-    context.selection.node(tapped);
-  if (!logs_.up_to_date()) context.ask(request::Work{});
-  ImGui::SetCursorScreenPos(px(corner));
-  ImGui::Dummy(px(size));
 }
 
 void StateView::draw_field_row(const PanelContext& context, const std::vector<NodeId>& nodes, const std::string& path,

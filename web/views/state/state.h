@@ -1,11 +1,12 @@
 #pragma once
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "core/timeline/comparison.h"
 #include "web/views/common/view.h"
-#include "web/views/scene/diagram_board.h"
+#include "web/views/diagram/log/log_diagram.h"
 #include "web/views/state/other_run.h"
 #include "web/views/state/two_runs.h"
 
@@ -45,12 +46,16 @@ class StateView final : public View {
   const DescribedNode& describe(const PanelContext& context, NodeId id);
   std::vector<std::vector<NodeId>> groups(const World& world) const;
   void draw_all(const PanelContext& context);
-  void draw_logs(const PanelContext& context);
   void draw_fields(const PanelContext& context, const std::vector<NodeId>& nodes, std::size_t number);
   void draw_field_row(const PanelContext& context, const std::vector<NodeId>& nodes, const std::string& path,
                       ImVec2 min);
   void draw_tables(const PanelContext& context, const std::vector<NodeId>& nodes);
   float draw_buttons(const PanelContext& context, float right, float y);
+
+  // log_view.cpp
+  void draw_logs(const PanelContext& context);
+  void draw_log_pairs(const PanelContext& context, const World& other, NodeId right);
+  void draw_log(const PanelContext& context, std::span<const diagram::LogStill> copies);
 
   // compare.cpp
   void draw_compare(const PanelContext& context);
@@ -59,15 +64,14 @@ class StateView final : public View {
   void draw_right_choices(const PanelContext& context);
   const World* other_world(const PanelContext& context);
   std::string other_name(const PanelContext& context) const;
-  void draw_log_pairs(const PanelContext& context, const World& other, NodeId right) const;
   void draw_differences(const PanelContext& context, const World& other);
   void pin(const PanelContext& context);
 
   std::string scenario_;
   std::vector<Known> known_;
-  DiagramBoard logs_{"state.log"};
-  RecordId logs_counted_at_ = kNoRecord;
-  std::size_t log_copies_ = 0;
+  std::vector<std::vector<diagram::LogStill>> logs_;
+  std::optional<std::uint64_t> logs_read_at_;  ///< The hash of the records.
+  std::map<std::string, float> pulled_;        ///< How far the reader has dragged each log back.
   Mode mode_ = Mode::nodes;
   NodeId left_ = node_id(0);
   Other other_;

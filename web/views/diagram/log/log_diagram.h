@@ -1,5 +1,8 @@
 #pragma once
 #include <memory>
+#include <span>
+#include <string>
+#include <vector>
 
 #include "core/contracts/facts/log.h"
 #include "web/views/diagram/node_marks.h"
@@ -11,11 +14,20 @@ std::unique_ptr<Primitive> make_log(const Subject& subject);
 
 /// A node's copy of a log at any moment of any run.
 struct LogStill {
+  /// A position that the node names.
+  struct Mark {
+    std::string name;
+    std::uint64_t position = 0;
+    bool is_offset = false;  ///< It stands before the cell of its position, and not under it.
+  };
   NodeId node = kNobody;
   NodeLook look;
   facts::LogCopy copy;
+  std::vector<Mark> marks = {};
 };
-/// Two rows, with a red frame wherever they differ.
-void paint_log_stills(const Moment& moment, Canvas& canvas, const LogStill& upper, const LogStill& lower);
+/// A row for each. With `compares`, the two rows have a red frame wherever they differ. The reader has pulled the cells
+/// to the right by `pulled`; returns how much of that is possible.
+float paint_log_stills(const Moment& moment, Canvas& canvas, std::span<const LogStill> stills, bool compares,
+                       float pulled);
 
 }  // namespace netsplit::diagram

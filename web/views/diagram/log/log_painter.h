@@ -16,7 +16,7 @@ class Painter {
   Painter(const LogTraffic& traffic, Grid grid, const Subject& subject, const Moment& moment, Canvas& canvas)
       : traffic_(traffic), grid_(std::move(grid)), subject_(subject), moment_(moment), canvas_(canvas) {}
   void paint();
-  void paint_stills(const LogStill& upper, const LogStill& lower);
+  void paint_stills(std::span<const LogStill> stills, bool compares);
 
  private:
   using Align = Type::Align;
@@ -77,6 +77,7 @@ class Painter {
 
   // log_stills.cpp
   void paint_still(const Block& block, const Row& row, const LogStill& still, const LogStill& other);
+  void paint_still_marks(const Block& block, const Row& row, const LogStill& still);
 
   // log_readers.cpp
   Box paint_pointer(Point tip, const std::string& name, ImU32 ink, bool filled);
