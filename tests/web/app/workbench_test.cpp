@@ -92,7 +92,7 @@ TEST_CASE("the sentence says what users see at the moment shown, and why") {
   CHECK_THAT(desk.state("sentence"), StartsWith("Users are served, typically in "));
   go_to(desk, 19s);
   CHECK_THAT(desk.state("sentence"), StartsWith("Users are served") && ContainsSubstring("s2 is down.") &&
-                                         ContainsSubstring("Earlier, anna: no request succeeded"));
+                                         ContainsSubstring("Earlier, anna had an outage."));
   desk.scrub_to(0.5f);
   CHECK_THAT(desk.state("sentence"),
              StartsWith("Nobody has been served for ") && ContainsSubstring("s1 and s2 are down."));
@@ -249,7 +249,7 @@ TEST_CASE("the sentence says whether users get answers while a claim is broken",
   desk.app->seek_to(ms(10'000));
   desk.arrive();
   CHECK_THAT(desk.state("sentence"),
-             StartsWith("Users get answers, but a claim is broken. A message took effect twice"));
+             StartsWith("Users got answers, but something went wrong. A message took effect twice"));
 }
 
 TEST_CASE("a client in a log's picture does not pass an old answer off as service") {

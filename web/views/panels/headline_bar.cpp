@@ -42,17 +42,34 @@ void draw_picture_switch(const PanelContext& context, Rect rect, std::span<const
   }
 }
 
-/// As many lines as fit; the last one ends in an ellipsis if there is more.
-void draw_lines_in(const PanelContext& context, Rect rect, std::string_view text) {
-  ImFont* font = context.fonts().regular17;
-  if (text_width(font, text) > rect.width()) font = context.fonts().regular14;
-  float line = 19;
-  std::vector<std::string_view> lines = wrapped_lines(font, rect.width(), text);
-  if (static_cast<float>(lines.size()) * line > rect.height() && context.phone) {
-    font = context.fonts().regular12;
-    line = 14;
-    lines = wrapped_lines(font, rect.width(), text);
+constexpr float kLine = 19;
+constexpr float kSmallLine = 13;
+
+bool fits_in(Rect rect, ImFont* font, float line, std::string_view text) {
+  return static_cast<float>(wrapped_lines(font, rect.width(), text).size()) * line <= rect.height();
+}
+
+/// A reason is left out before it is cut. Only the first is worth a smaller font.
+std::string with_reasons_that_fit(const PanelContext& context, Rect rect, const Headline& line) {
+  std::string text = line.text;
+  for (const std::string& reason : line.reasons) {
+    std::string longer = text + ' ' + reason;
+    if (fits_in(rect, context.fonts().regular14, kLine, longer) ||
+        (&reason == line.reasons.data() && fits_in(rect, context.fonts().regular12, kSmallLine, longer)))
+      text = std::move(longer);
   }
+  std::erase(text, '`');  // A cause marks the names of settings as code.
+  return text;
+}
+
+/// In the largest font that fits. Only a window that is too narrow for the smallest cuts the text.
+void draw_lines_in(const PanelContext& context, Rect rect, std::string_view text) {
+  const bool is_small = !fits_in(rect, context.fonts().regular14, kLine, text);
+  ImFont* font = context.fonts().regular17;
+  if (text_width(font, text) > rect.width()) font = is_small ? context.fonts().regular12 : context.fonts().regular14;
+  const float line = is_small ? kSmallLine : kLine;
+  const std::vector<std::string_view> lines = wrapped_lines(font, rect.width(), text);
+  if (!fits_in(rect, font, line, text)) context.ui.log.add("top.verdict.cut", rect.min, rect.max);
   const std::size_t count = std::min(lines.size(), static_cast<std::size_t>(std::max(1.0f, rect.height() / line)));
   float y = (rect.min.y + rect.max.y - line * (static_cast<float>(count) - 1) - font->FontSize * font->Scale) / 2;
   for (std::size_t i = 0; i < count; ++i, y += line) {
@@ -62,7 +79,8 @@ void draw_lines_in(const PanelContext& context, Rect rect, std::string_view text
   }
 }
 
-void draw_sentence(const PanelContext& context, Rect rect, const Headline& line, const RunVerdict& verdict) {
+/// Returns what it shows.
+std::string draw_sentence(const PanelContext& context, Rect rect, const Headline& line, const RunVerdict& verdict) {
   const Palette& p = context.colours();
   const bool has_why = (line.tone == Tone::waiting || line.tone == Tone::bad) && !withholds_verdict(context);
   ImGui::SetCursorScreenPos(rect.min);
@@ -77,11 +95,13 @@ void draw_sentence(const PanelContext& context, Rect rect, const Headline& line,
   const char* link = has_why ? tr("Why?") : tr("Claims");
   const float link_width = text_width(context.fonts().semibold14, link);
   draw_text_right(out, context.fonts().semibold14, {rect.max.x - 12, middle - 8}, p.accent, link);
-  draw_lines_in(context, {{rect.min.x + 38, rect.min.y + 2}, {rect.max.x - link_width - 22, rect.max.y - 2}},
-                line.text);
+  const Rect room{{rect.min.x + 38, rect.min.y + 2}, {rect.max.x - link_width - 22, rect.max.y - 2}};
+  const std::string text = with_reasons_that_fit(context, room, line);
+  draw_lines_in(context, room, text);
   focus_ring(context.ui, rect.min, rect.max, Theme::kCorner);
   context.ui.log.add("top.verdict", rect.min, rect.max);
   tooltip(context.ui, verdict.sentence);
+  return text;
 }
 
 }  // namespace
@@ -93,7 +113,6 @@ std::string draw_headline_bar(const PanelContext& context, Rect rect, std::span<
   constexpr float kHighestSentence = 120;
   const RunVerdict verdict = shown_verdict(context);
   Headline line = headline_of(context.timeline, context.scenario, context.index, verdict);
-  std::erase(line.text, '`');  // A cause marks the names of settings as code.
   if (begin_pane(context.ui, "headline", rect.min, rect.max, context.colours().background, {0, 0}, false)) {
     const float side = context.phone ? 8 : 16;
     Rect sentence{{rect.min.x + side, rect.min.y + 8}, {rect.max.x - side, rect.max.y - 4}};
@@ -110,7 +129,7 @@ std::string draw_headline_bar(const PanelContext& context, Rect rect, std::span<
       sentence.max.y = std::min(sentence.max.y, sentence.min.y + kHighestSentence);
     }
     room.max.y = room.min.y + height;
-    draw_sentence(context, sentence, line, verdict);
+    line.text = draw_sentence(context, sentence, line, verdict);
     if (pictures.size() > 1) draw_picture_switch(context, room, pictures, shown);
   }
   end_pane();

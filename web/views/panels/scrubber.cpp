@@ -24,7 +24,7 @@ constexpr float kTicks = 14;        ///< height of the row of labels below
 
 constexpr float kLaneText = 8;  ///< between a branch's line and its label
 
-constexpr float kBurst = 6;  ///< Faults closer than this many pixels share one mark.
+constexpr float kBurst = 10;  ///< Faults closer than this many pixels share one mark.
 
 /// Maps times to positions on the track.
 struct Track {
@@ -151,11 +151,10 @@ void draw_pending_run(const PanelContext& context, const Track& track) {
   context.ui.log.add("scrubber.coming", track.rect.min, max);
 }
 
-/// Names the most important moments for which there is room, in the row that begins at `y`.
+/// Names the most important moments whose whole names have room, in the row that begins at `y`.
 void draw_moment_names(const PanelContext& context, const Track& track, float y) {
   constexpr std::size_t kMostNamed = 5;
   constexpr std::size_t kMostTried = 24;
-  constexpr float kWidestName = 190;
   constexpr float kBetweenNames = 10;
   ImDrawList& out = *ImGui::GetWindowDrawList();
   ImFont* font = context.fonts().regular12;
@@ -166,27 +165,22 @@ void draw_moment_names(const PanelContext& context, const Track& track, float y)
              return from < other.to + kBetweenNames && other.from < to + kBetweenNames;
            });
   };
-  std::vector<std::pair<KeyMoment, std::string>> tried;
-  for (const KeyMoment& moment : key_moments(context.timeline, context.scenario, context.index, context.verdict))
-    if (tried.size() < kMostTried && (moment.kind != KeyMoment::Kind::broken_claim || !withholds_verdict(context)))
-      tried.emplace_back(moment, tell(context.timeline, moment));
+  std::vector<KeyMoment> moments = key_moments(context.timeline, context.scenario, context.index, context.verdict);
+  moments.resize(std::min(moments.size(), kMostTried));
   std::vector<Time> times;
-  // A name that has to be cut says little, so those get only the room that the others leave.
-  std::stable_partition(tried.begin(), tried.end(), [&](const auto& moment) {
-    return moment.first.kind == KeyMoment::Kind::by_hand || text_width(font, moment.second) < kWidestName;
-  });
-  for (const auto& [moment, words] : tried) {
+  for (const KeyMoment& moment : moments) {
     const bool is_broken = moment.kind == KeyMoment::Kind::broken_claim;
+    if (is_broken && withholds_verdict(context)) continue;
     if (named.size() == kMostNamed || std::find(times.begin(), times.end(), moment.at) != times.end()) continue;
-    const float width =
-        std::min({std::max(kWidestName, track.rect.width() / 3), track.rect.width() / 2, text_width(font, words) + 1});
+    const std::string words = tell(context.timeline, moment);
+    const float width = text_width(font, words);
     const float x = context.ui.theme.snap(track.x(moment.at));
     // A fault's name ends at its mark if it can, which leaves the room after it to what follows from it.
     const float before = x + 4 - width;
     for (const float left : {moment.command ? before : x - 4, moment.command ? x - 4 : before, x + kBetweenNames + 4}) {
       if (!is_free(left, left + width)) continue;
       const ImU32 ink = is_broken ? context.ui.theme.tone(Tone::bad) : context.colours().muted;
-      draw_text_cut(out, font, {std::round(left), y}, width, ink, words);
+      draw_text(out, font, {std::round(left), y}, ink, words);
       out.AddRectFilled({x, y + kMomentNames}, {x + 1, track.rect.min.y + 4}, ink);
       context.ui.log.add("scrubber.moment." + words, {left, y}, {left + width, y + kMomentNames});
       named.push_back({left, left + width});

@@ -1,0 +1,60 @@
+// The workbench's sentence and the names on the time bar, for a reader who has only the screen.
+#include <catch2/matchers/catch_matchers_string.hpp>
+#include <string>
+
+#include "core/scenario/built_in/built_in.h"
+#include "tests/web/app/hands.h"
+
+namespace netsplit::sentence_test {
+namespace {
+
+using Catch::Matchers::ContainsSubstring;
+using Catch::Matchers::Matches;
+using Catch::Matchers::StartsWith;
+
+/// A phone, two thirds through a run.
+struct Glance : Desk {
+  explicit Glance(const std::string& name) : Desk({}, nullptr, kPhone) {
+    REQUIRE(app->open_named(name));
+    rest();
+    pause();
+    app->seek_to(std::get<Scenario>(load_builtin(name)).until / 3 * 2);
+    arrive();
+    rest();
+    CHECK_FALSE(has_widget("top.verdict.cut"));
+  }
+};
+
+}  // namespace
+
+TEST_CASE("the sentence tells of a broken claim by what has happened, after how users fare") {
+  CHECK_THAT(
+      Glance("agreement/zookeeper_stale_read").state("sentence"),
+      Matches(R"(Users g.t answers, but something went wrong\. At [0-9.]+ m?s, ben got an old or impossible value\.)"));
+  CHECK_THAT(
+      Glance("kafka/last_replica_standing").state("sentence"),
+      StartsWith("Users got answers, but partition orders-0 takes no writes. An acknowledged record was lost (at 13"));
+}
+
+TEST_CASE("the sentence leaves sampled figures and long causes to Why") {
+  CHECK_THAT(Glance("kafka/monday_morning").state("sentence"),
+             ContainsSubstring("billing makes no progress in orders-0.") && !ContainsSubstring("lag"));
+  CHECK_THAT(Glance("kafka/last_replica_standing_cured").state("sentence"),
+             ContainsSubstring("takes no writes.") && !ContainsSubstring("unclean"));
+}
+
+TEST_CASE("the sentence says who suffers while others are served") {
+  CHECK_THAT(Glance("dynamo/stand_ins").state("sentence"), ContainsSubstring("Badly served: strict."));
+}
+
+TEST_CASE("without users, the sentence names what holds and says what the nodes do") {
+  CHECK_THAT(Glance("time/asymmetric_link").state("sentence"),
+             StartsWith("The claim \"") && ContainsSubstring("by asking time servers"));
+}
+
+TEST_CASE("the time bar of a phone names long commands in few words", "[full]") {
+  CHECK(Glance("sharding/three_of_five_thousand").has_widget("scrubber.moment.lots is told to fail"));
+  CHECK(Glance("transactions/paxos_commit").has_widget("scrubber.moment.the network is cut"));
+}
+
+}  // namespace netsplit::sentence_test
