@@ -27,7 +27,7 @@ struct Glance : Desk {
 
 }  // namespace
 
-TEST_CASE("the sentence tells of a broken claim by what has happened, after how users fare") {
+TEST_CASE("the sentence tells of a broken claim by what has happened, after how users fare", "[full]") {
   CHECK_THAT(
       Glance("agreement/zookeeper_stale_read").state("sentence"),
       Matches(R"(Users g.t answers, but something went wrong\. At [0-9.]+ m?s, ben got an old or impossible value\.)"));
@@ -36,18 +36,18 @@ TEST_CASE("the sentence tells of a broken claim by what has happened, after how 
       StartsWith("Users got answers, but partition orders-0 takes no writes. An acknowledged record was lost (at 13"));
 }
 
-TEST_CASE("the sentence leaves sampled figures and long causes to Why") {
+TEST_CASE("the sentence leaves sampled figures and long causes to Why", "[full]") {
   CHECK_THAT(Glance("kafka/monday_morning").state("sentence"),
              ContainsSubstring("billing makes no progress in orders-0.") && !ContainsSubstring("lag"));
   CHECK_THAT(Glance("kafka/last_replica_standing_cured").state("sentence"),
              ContainsSubstring("takes no writes.") && !ContainsSubstring("unclean"));
 }
 
-TEST_CASE("the sentence says who suffers while others are served") {
+TEST_CASE("the sentence says who suffers while others are served", "[full]") {
   CHECK_THAT(Glance("dynamo/stand_ins").state("sentence"), ContainsSubstring("Badly served: strict."));
 }
 
-TEST_CASE("without users, the sentence names what holds and says what the nodes do") {
+TEST_CASE("without users, the sentence names what holds and says what the nodes do", "[full]") {
   CHECK_THAT(Glance("time/asymmetric_link").state("sentence"),
              StartsWith("The claim \"") && ContainsSubstring("by asking time servers"));
 }
