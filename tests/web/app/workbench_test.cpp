@@ -257,7 +257,7 @@ TEST_CASE("a client in a log's picture does not pass an old answer off as servic
   REQUIRE(desk.app->open_named("kafka/last_replica_standing_cured"));
   desk.app->seek_to(ms(17'333));
   desk.arrive();
-  CHECK(desk.has_widget("diagram.text.not asking"));
+  CHECK(desk.has_widget("diagram.text.served 16 s ago"));
   CHECK_FALSE(desk.has_widget("diagram.text.was served"));
 }
 

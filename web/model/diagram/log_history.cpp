@@ -139,6 +139,14 @@ LogHistory::Copy::Cells LogHistory::Copy::recent(Time now) const {
   return {last - std::min(last - cells.begin(), static_cast<std::ptrdiff_t>(logs::kRecentCells)), last};
 }
 
+const LogHistory::Copy* LogHistory::Log::leading(Time now) const {
+  const Copy* best = nullptr;
+  for (const Copy& copy : copies)
+    if (const Part part = copy.part.at_or(now, {}); part.leads && (!best || part.term > best->part.at(now)->term))
+      best = &copy;
+  return best;
+}
+
 void LogHistory::add_cell(Log& log, Copy& copy, const facts::LogEntry& entry, Time now) {
   Cell cell{entry, now, false, entry.durable ? now : kForever};
   for (Copy& other : log.copies)
@@ -202,7 +210,7 @@ void LogHistory::update_copy(Log& log, NodeId node, facts::LogCopy& told, Time n
   copy.end.set(now, static_cast<double>(told.end));
   copy.applied.set(now, static_cast<double>(told.applied.value_or(told.end)));
   copy.snapshot.set(now, static_cast<double>(told.snapshot));
-  copy.part.set(now, {told.leads, told.source, told.status, told.tone});
+  copy.part.set(now, {told.leads, told.source, told.status, told.tone, told.term});
   if (told.needed > 0) log.needed.set(now, static_cast<double>(told.needed));
   if (told.committed && (told.leads || !log.committed.at(now)))
     logs::note_commits(log, copy, told, *told.committed, now);

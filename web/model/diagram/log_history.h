@@ -39,6 +39,7 @@ class LogHistory {
     NodeId source = kNobody;
     std::string_view status = {};
     Tone tone = Tone::plain;
+    std::uint64_t term = 0;
     bool operator==(const Part&) const = default;
   };
   struct Copy {
@@ -93,6 +94,8 @@ class LogHistory {
     NodeId leader = kNobody;                                  ///< The one with the highest term so far.
     std::uint64_t term = 0;
 
+    /// Of the copies that believe to lead, the one with the highest term. Null if there is none.
+    const Copy* leading(Time now) const;
     bool is_called(std::string_view word) const { return word == name || (!alias.empty() && word == alias); }
   };
 

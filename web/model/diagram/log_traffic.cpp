@@ -3,8 +3,12 @@
 #include <algorithm>
 
 #include "core/protocols/facts.h"
+#include "web/model/run/run_index.h"
 
 namespace netsplit::diagram {
+
+LogTraffic::LogTraffic(bool checks_answers)
+    : order_(checks_answers ? std::make_unique<checkers::StoreWatch>() : nullptr) {}
 
 LogTraffic::Group& LogTraffic::group_of(const std::string& log, const std::string& name, NodeId node, Time now) {
   const NodeId loner = name.empty() ? node : kNobody;
@@ -36,7 +40,24 @@ void LogTraffic::add_request(const Packet& packet, const facts::LogRequest& kind
   found->requests.set(now, {packet.to, packet.sent, packet.arrives});
 }
 
+void LogTraffic::check_answer(const Recorder& recorder, RecordId id, const Record& record) {
+  constexpr OpId kMostChecked = 400;
+  constexpr std::uint64_t kStepsPerAnswer = 20'000;
+  const Operation* op = find_operation(recorder, record.value);
+  if (!op || op->id > kMostChecked) return order_.reset();
+  if (record.kind == RecordKind::invoked) return order_->invoked(op->id, id, record.node, record.time, op->operation);
+  order_->completed(op->id, id, record.time, op->outcome, op->result);
+  for (int round = 0; round < 4; ++round) order_->advance(kStepsPerAnswer, order_->operations() < 64);
+  if (!order_->broken()) return;
+  if (const Operation* wrong = find_operation(recorder, static_cast<OpId>(order_->broken()->stuck.origin)))
+    wrong_answer_ = {wrong->client, wrong->completed, record.time};
+  order_.reset();
+}
+
 void LogTraffic::observe(const Step& step) {
+  for (const auto& [id, record] : step.records)
+    if (order_ && (record.kind == RecordKind::invoked || record.kind == RecordKind::completed))
+      check_answer(step.timeline.recorder(), id, record);
   for (const NodeId node : step.changed) update_readers(step.world(), node);
   for (const Packet& packet : step.sent)
     for (const facts::LogRequest& kind : facts_of<facts::LogRequest>(*packet.message))

@@ -151,4 +151,55 @@ TEST_CASE("protocols that show only what is decided show their clients' commands
                     [](const auto& entry) { return entry.words.find_first_of("=?") != entry.words.npos; }));
 }
 
+/// The texts of a scenario's default picture, each behind a bar.
+std::string texts_at(Easel& easel, const char* name, Time at, Point size = {1240, 560}) {
+  easel.open(Easel::load(name), DiagramKind::log);
+  std::string texts;
+  for (const auto& text : easel.draw(at, size).texts) texts += "|" + text.words;
+  CHECK(easel.unreadable() == std::vector<std::string>());
+  return texts + "|";
+}
+
+TEST_CASE("a default log does not pass old news for the present", "[full]") {
+  Easel easel;
+  CHECK_THAT(texts_at(easel, "kafka/last_replica_standing_cured", ms(16000)), ContainsSubstring("|served 14 s ago|") &&
+                                                                                  ContainsSubstring("|out of touch|") &&
+                                                                                  !ContainsSubstring("|in sync|"));
+  CHECK_THAT(texts_at(easel, "kafka/watermark_truncation", ms(8000)), ContainsSubstring("|old leader|"));
+  CHECK_THAT(texts_at(easel, "kafka/last_replica_standing", ms(12000)), ContainsSubstring("|no leader|"));
+}
+
+TEST_CASE("a loss is a gap in the leader's log, or other entries have taken its place", "[full]") {
+  Easel easel;
+  texts_at(easel, "kafka/last_replica_standing", ms(17333));
+  CHECK(easel.marks("b1 lacks entry").size() == 5);
+  texts_at(easel, "kafka/leader_came_back", ms(21333));
+  REQUIRE(easel.marks("Other entries have taken").size() == 1);
+  const Box taken = easel.marks("Other entries have taken").front().box;
+  CHECK(taken.contains(easel.marks("Entry 16 of orders-0 on b2").at(0).box.centre()));
+  CHECK_FALSE(taken.contains(easel.marks("Entry 15 of orders-0 on b2").at(0).box.centre()));
+}
+
+TEST_CASE("a lag counts from the last committed offset, and tells how much of it is in sight", "[full]") {
+  Easel easel;
+  CHECK_THAT(texts_at(easel, "kafka/monday_morning", ms(26667)), ContainsSubstring("|64 behind, "));
+}
+
+TEST_CASE("the client that got a wrong answer is marked from then on", "[full]") {
+  Easel easel;
+  CHECK_THAT(texts_at(easel, "agreement/zookeeper_stale_read", ms(2000)),
+             ContainsSubstring("|ben|wrong answer at 1 s|"));
+  easel.draw(ms(1000));
+  CHECK_THAT(easel.said(), !ContainsSubstring("wrong answer"));
+}
+
+TEST_CASE("a phone keeps the values and the links of a default log, and names a single term once", "[full]") {
+  Easel easel;
+  const std::string texts = texts_at(easel, "replication/back_in_time", ms(10000), {378, 560});
+  CHECK_THAT(texts, ContainsSubstring("a12|") && ContainsSubstring("writes to s1|") && ContainsSubstring("reads s3|") &&
+                        ContainsSubstring("|not applied yet|") && ContainsSubstring("|epoch 1|"));
+  CHECK(texts.find("|epoch 1|") == texts.rfind("|epoch 1|"));
+  CHECK_THAT(texts, !ContainsSubstring("|1|"));
+}
+
 }  // namespace netsplit::log_test

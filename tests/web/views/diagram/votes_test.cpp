@@ -102,4 +102,17 @@ TEST_CASE("the votes need no picture, and say when there are none", "[full]") {
   CHECK(easel.said() == "No node collects votes yet. ");
 }
 
+TEST_CASE("default votes show the user and the cut, and no arrow crosses it", "[full]") {
+  Easel easel;
+  easel.open(Easel::load("transactions/paxos_commit"), DiagramKind::votes);
+  for (const Point size : {Point{378, 560}, Point{1100, 560}}) {
+    easel.draw(ms(6667), size);
+    CHECK(easel.marks("client: waits").at(0).box.min.x < easel.marks("cut between a1 and a2").at(0).box.min.x);
+    CHECK(easel.marks("cut between r1 and r2").size() == 1);
+    CHECK(easel.marks("The last message from a1 to r2").empty());
+    CHECK(easel.marks("The last message from a2 to r2").size() == 1);
+    CHECK(easel.unreadable() == std::vector<std::string>());
+  }
+}
+
 }  // namespace netsplit::votes_test

@@ -42,7 +42,8 @@ void Painter::paint_text_and_group(const facts::LogEntry& entry, const Box& box,
 
 /// On one line, or on two, or else in short.
 void Painter::paint_entry_text(const facts::LogEntry& entry, const Box& box, ImU32 colour) {
-  if (!entry.short_group.empty() && subject_.shows("terms"))
+  const bool is_usual = entry.short_group == grid_.usual_group && !entry.text.empty();
+  if (!entry.short_group.empty() && !is_usual && subject_.shows("terms"))
     return paint_text_and_group(entry, {box.min + Point{1, 0}, box.max - Point{1, 0}}, colour);
   if (box.size().x < 17) return;
   const Type type{colour, 14, true, Align::centre};
@@ -143,6 +144,11 @@ NodeLook Painter::look_in(const Block& block, const Row& row) {
   facts::Status own{std::string(part.status), part.tone};
   if (const auto told = facts_of<facts::Status>(world, node); own.text.empty() && !told.empty()) own = told.front();
   if (own.text.empty()) return look;
+  // What a copy says of itself no longer holds once the others have gone on to another term.
+  for (const Row& other : block.rows)
+    if (const LogHistory::Part theirs = other.copy->part.at_or(moment_.now, {});
+        is_default(subject_) && theirs.term > part.term && (part.leads ? theirs.leads : !part.status.empty()))
+      own = {part.leads ? tr("old leader") : tr("out of touch"), Tone::waiting};
   if (!moment_.live.of(node).captions.empty()) {
     if (block.is_plain || row.label.size().y < 64 || canvas_.is_narrow()) return look;
     canvas_.name_in({{row.label.min.x + 54, row.y + 19}, {row.label.max.x, row.y + 32}}, look.status,
@@ -198,7 +204,7 @@ void Painter::paint_row(const Block& block, const Row& row) {
   const bool has_slots = !moment_.live.of(row.copy->node).queue && !is_left_behind(block, row);
   clip_to_cells();
   for (auto position = static_cast<std::int64_t>(std::max(end_of(row), std::floor(block.first)));
-       has_slots && grid_.x(block, static_cast<double>(position)) < grid_.right - 1; ++position)
+       has_slots && grid_.x(block, static_cast<double>(position)) < block.right - 1; ++position)
     canvas_.box(grid_.box(block, row.y, static_cast<double>(position)),
                 {.line = canvas_.colours().hairline, .width = 1, .corner = std::min(Theme::kCorner, grid_.cell.x / 4)});
   for (const Cell& cell : row.copy->recent(moment_.now)) paint_cell(block, row, cell);

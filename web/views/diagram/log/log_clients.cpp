@@ -8,36 +8,6 @@
 #include "web/views/diagram/log/log_painter.h"
 
 namespace netsplit::diagram::logs {
-namespace {
-
-/// How the client's latest request is faring. One that is merely on its way does not count, so the words stay calm.
-void tell_of_service(const Moment& moment, NodeId client, NodeLook& look) {
-  constexpr OpId kRequestsLookedAt = 64;
-  constexpr Duration kLongWait = ms(300);
-  constexpr Duration kLongAgo = ms(3000);
-  const World& world = moment.world();
-  for (OpId id = world.operations(); id > 0 && world.operations() - id < kRequestsLookedAt; --id) {
-    const Operation* op = find_operation(moment.timeline.recorder(), id - 1);
-    if (!op || op->client != client) continue;
-    const bool waits = op->completed_record >= world.records();
-    if (waits && moment.now - op->invoked < kLongWait) continue;
-    if (!waits && moment.now - op->completed > kLongAgo) {
-      // An old answer says nothing about the service now.
-      look.status = tr("not asking");
-      look.tone = Tone::plain;
-      return;
-    }
-    const bool is_served = !waits && op->outcome == Outcome::ok;
-    look.tone = is_served ? Tone::good : Tone::waiting;
-    if (waits)
-      look.status = trf("waits for {}", short_duration((moment.now - op->invoked) / ms(100) * ms(100)));
-    else
-      look.status = is_served ? tr("was served") : tr("request failed");
-    return;
-  }
-}
-
-}  // namespace
 
 void Painter::paint_client(const NodeLook& look, NodeId node, const Box& box) {
   const Palette& colours = canvas_.colours();
@@ -60,15 +30,22 @@ void Painter::paint_client(const NodeLook& look, NodeId node, const Box& box) {
 }
 
 void Painter::paint_clients() {
+  constexpr float kListLine = 22;
   float x = canvas_.room().min.x + 2;
-  const float y = canvas_.room().min.y + 9;
+  float y = grid_.has_list ? grid_.blocks.front().top - kListLine * static_cast<float>(grid_.clients.size()) + 7
+                           : canvas_.room().min.y + 9;
   const Type name{0, 12, true};
   float spare = canvas_.room().size().x;
   for (const Grid::Client& client : grid_.clients) spare -= 26 + canvas_.width_of(moment_.name(client.node), name);
   for (const Grid::Client& client : grid_.clients) {
-    NodeLook look = look_of(moment_, subject_, client.node);
-    if (is_default(subject_) && moment_.world().state(client.node) == HostState::up)
-      tell_of_service(moment_, client.node, look);
+    NodeLook look = user_look(moment_, subject_, client.node);
+    if (const auto& wrong = traffic_.wrong_answer(); wrong.client == client.node && wrong.found <= moment_.now &&
+                                                     look.tone != Tone::waiting && !look.down && !moment_.withholds) {
+      look.status = grid_.has_column && client.box.size().x < 130
+                        ? tr("wrong answer")
+                        : trf("wrong answer at {}", short_duration(wrong.at / ms(100) * ms(100)));
+      look.tone = Tone::bad;
+    }
     if (grid_.has_column) {
       paint_client(look, client.node, client.box);
     } else {
@@ -77,11 +54,13 @@ void Painter::paint_clients() {
       if (x + 16 + canvas_.width_of(look.name, name) > canvas_.room().max.x) return;
       canvas_.icon({x + 7, y}, 14, status.colour, look.icon);
       float end = canvas_.text({x + 16, y}, look.name, name).max.x;
-      if (more <= spare) {
+      if (more <= spare || (grid_.has_list && end + more <= canvas_.room().max.x)) {
         end = canvas_.text({end + 4, y}, look.status, status).max.x;
         spare -= more;
       }
       clients_[client.node] = {{std::exchange(x, end + 10), y - 9}, {end, y + 9}};
+      if (grid_.has_list) x = canvas_.room().min.x + 2;
+      if (grid_.has_list) y += kListLine;
     }
     const std::string sentence = look.status.empty() ? look.name : fmt::format("{}: {}.", look.name, look.status);
     canvas_.node(clients_[client.node], client.node);
@@ -92,12 +71,23 @@ void Painter::paint_clients() {
 
 /// Its arrow points the way that the data goes.
 void Painter::paint_link(NodeId client, NodeId server, const std::string& log, bool writes, const std::string& word) {
-  if (!clients_.contains(client) || !grid_.has_column) return;
-  const Box& box = clients_.at(client);
+  if (!clients_.contains(client) || (!grid_.has_column && !grid_.has_list)) return;
+  Box& box = clients_.at(client);
   const Network& network = moment_.world().network();
   const bool is_cut = network.is_cut(client, server) || network.is_cut(server, client);
-  const Stroke stroke{is_cut ? canvas_.tone(Tone::bad) : canvas_.colours().faint, 1.5f, is_cut || is_down(server),
-                      true};
+  const auto [block, row] = seat_of(server, log);
+  if (grid_.has_list) {
+    const std::string name = block && block->is_plain ? moment_.worded(block->log->name) : moment_.name(server);
+    const std::string words = is_cut                ? trf("cut off from {}", name)
+                              : !writes             ? trf("reads {}", name)
+                              : word == tr("wrote") ? trf("wrote to {}", name)
+                                                    : trf("writes to {}", name);
+    const Type type{is_cut ? canvas_.tone(Tone::bad) : canvas_.colours().text, 12};
+    const Point at{box.max.x + 4, box.centre().y};
+    if (canvas_.label(at, "· " + words, type)) box.max.x = canvas_.box_of(at, "· " + words, type).max.x;
+    return;
+  }
+  Stroke stroke{is_cut ? canvas_.tone(Tone::bad) : canvas_.colours().faint, 1.5f, is_cut || is_down(server), true};
   if (const auto other = clients_.find(server); other != clients_.end()) {
     const Box& to = other->second;
     const bool down = to.min.y > box.min.y;
@@ -107,20 +97,25 @@ void Painter::paint_link(NodeId client, NodeId server, const std::string& log, b
       canvas_.line(from, end, stroke);
     return;
   }
-  const Row* row = seat_of(server, log).row;
   if (!row) return;
   const float aside = writes ? -4 : 4;
   const Point near{box.min.x - 2, box.centre().y + aside};
   const Point far{grid_.right + 2, row->y + aside * std::min(1.0f, grid_.cell.y / 40)};
   const Point bend{(near.x - far.x) * 0.55f, 0};
+  const Point tail{block->right + 2, far.y};
+  const bool has_tail = tail.x < far.x - 8;
+  if (has_tail) canvas_.line(far, tail, {stroke.colour, stroke.width, stroke.dashed, writes});
+  stroke.arrow = !has_tail || !writes;
   canvas_.curve(writes ? Curve{near, near - bend, far + bend, far} : Curve{far, far + bend, near - bend, near}, stroke);
+  if (is_cut) canvas_.cross(lerp(near, far, 0.5f), 5, {stroke.colour, 2.5f});
   canvas_.explain(box_around(lerp(near, far, 0.5f), {16, 16}),
                   writes ? trf("{} writes to {}.", moment_.name(client), moment_.name(server))
                          : trf("{} reads from {}.", moment_.name(client), moment_.name(server)));
   // On the side from which the link bends away.
-  const bool above = std::abs(near.y - far.y) < 8 ? writes : near.y > far.y;
+  const bool above = has_tail || std::abs(near.y - far.y) < 8 ? writes : near.y > far.y;
   if (near.x - far.x > 36 && !word.empty() && std::count(link_words_.begin(), link_words_.end(), word) == 0 &&
-      canvas_.label({far.x + 2, row->y + (above ? -15.0f : 15.0f)}, word, {canvas_.colours().muted, 12}))
+      canvas_.label({tail.x + (has_tail ? 10.0f : 2.0f), row->y + (above ? -15.0f : 15.0f)}, word,
+                    {canvas_.colours().muted, 12}))
     link_words_.push_back(word);
 }
 
@@ -134,10 +129,12 @@ void Painter::paint_stream(const LogTraffic::Stream& stream, bool names_kind) {
     if (std::count(servers.begin(), servers.end(), request.to) > 0) continue;
     servers.push_back(request.to);
     const bool goes_far = moment_.world().host(stream.client).region != moment_.world().host(request.to).region;
-    const std::string word = goes_far      ? trf("{} ms", (request.arrives - request.sent + us(500)) / ms(1))
-                             : !names_kind ? ""
-                             : writes      ? tr("writes")
-                                           : tr("reads");
+    const bool is_past = is_default(subject_) && moment_.now - request.sent >= kLongAgo;
+    const std::string word = writes && is_past ? tr("wrote")
+                             : goes_far        ? trf("{} ms", (request.arrives - request.sent + us(500)) / ms(1))
+                             : !names_kind     ? ""
+                             : writes          ? tr("writes")
+                                               : tr("reads");
     paint_link(stream.client, request.to, stream.kind.log, writes, word);
   }
 }
@@ -150,19 +147,30 @@ void Painter::paint_links() {
       return stream.kind.writes == writes && clients_.contains(stream.client) && stream.requests.at(moment_.now);
     });
   };
-  const bool has_both = has(true) && has(false);
+  const bool has_both = is_default(subject_) || (has(true) && has(false));
   for (const LogTraffic::Stream& stream : streams) paint_stream(stream, has_both);
   for (const Block& block : grid_.blocks) {
     for (const LogTraffic::Group* group : block.groups)
       for (const auto& item : group->readers)
         if (item.second.reads.at_or(moment_.now, false) && !is_down(item.first))
-          paint_link(item.first, block.rows.front().copy->node, block.log->name, false, {});
+          paint_link(item.first, block.rows.front().copy->node, block.log->name, false,
+                     is_default(subject_) ? tr("reads") : "");
+    // Where no copy has ever named a source, they all follow the leader. The discs are those of the last log.
+    const LogHistory::Copy* leader =
+        is_default(subject_) && &block == &grid_.blocks.back() ? block.log->leading(moment_.now) : nullptr;
+    for (const Row& row : block.rows)
+      for (const auto& change : row.copy->part.until(moment_.now))
+        if (change.value.source != kNobody) leader = nullptr;
     for (const Row& row : block.rows) {
       const NodeId node = row.copy->node;
-      const NodeId source = row.copy->part.at_or(moment_.now, {}).source;
-      if (source == kNobody) continue;
-      paint_link(source, node, block.log->name, true, {});
-      if (!discs_.contains(source) || is_down(source) || is_down(node)) continue;
+      const LogHistory::Part part = row.copy->part.at_or(moment_.now, {});
+      const NodeId source = leader && !part.leads ? leader->node : part.source;
+      if (source == kNobody || (leader && !part.status.empty() && part.term < leader->part.at(moment_.now)->term))
+        continue;
+      if (!leader) paint_link(source, node, block.log->name, true, {});
+      if (!discs_.contains(source) || is_down(source) || is_down(node) ||
+          moment_.world().network().is_cut(source, node))
+        continue;
       const Curve way = beside_discs(source, node);
       canvas_.curve(way, {canvas_.colours().muted, 1.5f, false, true});
       canvas_.explain(box_around(way.at(0.5f), {14, 24}),
@@ -183,6 +191,7 @@ Curve Painter::beside_discs(NodeId from, NodeId to) const {
 std::optional<Point> Painter::end_of_route(const Packet& packet, bool is_start, float half_tag) const {
   const NodeId node = is_start ? packet.from : packet.to;
   if (const auto client = clients_.find(node); client != clients_.end()) {
+    if (grid_.has_list) return std::nullopt;
     const Box& box = client->second;
     return grid_.has_column ? Point{box.min.x - half_tag - 2, box.centre().y}
                             : Point{grid_.right - half_tag, box.centre().y};
@@ -228,6 +237,7 @@ void Painter::paint_transfer(const Packet& packet, const facts::LogTransfer& tra
   const Seat to = seat_of(packet.to, transfer.log);
   const Block* block = from.block ? from.block : to.block;
   if (!block || (!from.row && !clients_.contains(packet.from)) || (!to.row && !clients_.contains(packet.to))) return;
+  if (grid_.has_list && (!from.row || !to.row)) return;
   const auto is_it = [&](const Cell& cell) {
     return transfer.entry.id != 0 ? cell.entry.id == transfer.entry.id : cell.is(transfer.entry);
   };

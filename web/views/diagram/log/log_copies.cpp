@@ -45,6 +45,15 @@ void Painter::paint_commit_words(const Block& block, const Box& line) {
     holders += copy.find(now, is_last) ? 1 : 0;
     running += is_down(copy.node) ? 0 : 1;
   }
+  const auto has_led = [&](const LogHistory::Copy& copy) {
+    const auto past = copy.part.until(now);
+    return std::any_of(past.begin(), past.end(), [](const auto& change) { return change.value.leads; });
+  };
+  if (is_default(subject_) && &block == &grid_.blocks.back() && !block.log->leading(now) &&
+      std::any_of(block.log->copies.begin(), block.log->copies.end(), has_led)) {
+    canvas_.label({grid_.left, grid_.footer.centre().y + 1}, tr("no leader"), {canvas_.tone(Tone::waiting), 14, true});
+    return canvas_.say(tr("The log has no leader."));
+  }
   if (holders == 0) return;
   const std::string sentence = trf("All entries up to {} are committed. The last of them is on {} of {} copies.",
                                    std::llround(last), holders, copies);
@@ -63,7 +72,8 @@ void Painter::paint_commit_words(const Block& block, const Box& line) {
   canvas_.label({x, grid_.footer.centre().y + 1}, words, type);
 }
 
-/// Lost entries are framed where a copy still has them. Those that no running node has lie in a tray under their columns.
+/// A lost entry that a running node still has is a gap in the leader's row, or else, if its place there is taken, it is framed.
+/// The others lie in a tray under their columns.
 void Painter::paint_losses(const Block& block) {
   constexpr std::size_t kMostShown = facts::LogCopy::kMostEntries;
   if (block.losses.empty()) return;
@@ -71,31 +81,57 @@ void Painter::paint_losses(const Block& block) {
   const std::span shown = std::span(block.losses).last(std::min(block.losses.size(), kMostShown));
   std::optional<Box> cells;
   std::vector<std::optional<Box>> frames(block.rows.size());
+  std::optional<Box> taken;  // The leader's entries in the places of lost ones.
   std::vector<std::uint64_t> in_tray;
+  const auto paint_ghost = [&](const facts::LogEntry& entry, const Box& box) {
+    canvas_.box(box,
+                box.size().x < 14 ? Paint{.fill = red, .corner = 2} : Paint{canvas_.tint(red, 0.1f), red, 2, true});
+    // A bare position would be mistaken for the entry that has it now.
+    if (entry.text == std::to_string(entry.position))
+      canvas_.cross(box.centre(), std::min(6.0f, box.size().x / 5), {red, 2});
+    else if (grid_.shows(box))
+      paint_entry_text(entry, box, red);
+  };
   clip_to_cells();
   for (const LogHistory::Loss* loss : shown) {
-    bool is_held = false;
-    for (std::size_t i = 0; i < block.rows.size(); ++i) {
-      const Row& row = block.rows[i];
-      if (!row.copy->find(moment_.now, [&](const Cell& cell) { return cell.is(loss->entry); })) continue;
-      const Box box = grid_.box(block, row.y, loss->entry);
-      frames[i] = frames[i].value_or(box).joined(box);
-      is_held |= !is_down(row.copy->node);
+    const auto holds = [&](const Row& row) {
+      return row.copy->find(moment_.now, [&](const Cell& cell) { return cell.is(loss->entry); }) != nullptr;
+    };
+    const bool is_held = std::any_of(block.rows.begin(), block.rows.end(),
+                                     [&](const Row& row) { return holds(row) && !is_down(row.copy->node); });
+    const Seat leader = seat_of(loss->leader, block.log->name);
+    const Box place = grid_.box(block, leader.row ? leader.row->y : 0, loss->entry);
+    const bool is_seen = leader.block == &block && grid_.shows(place);
+    const bool is_empty = is_seen && static_cast<double>(loss->entry.position) >= end_of(*leader.row);
+    if (is_seen && !is_empty) taken = taken.value_or(place).joined(place);
+    if (is_held && is_empty) {
+      paint_ghost(loss->entry, place);
+      canvas_.explain(place,
+                      trf("{} lacks entry {}, which was confirmed.", moment_.name(loss->leader), loss->entry.position));
     }
+    for (std::size_t i = 0; i < block.rows.size() && !(is_held && is_empty); ++i)
+      if (const Box box = grid_.box(block, block.rows[i].y, loss->entry); holds(block.rows[i]))
+        frames[i] = frames[i].value_or(box).joined(box);
     const float y = std::lerp(block.rows.back().y, block.tray, moment_.progress(loss->at));
     const Box box = box_around(grid_.box(block, y, loss->entry).centre(), {grid_.cell.x, grid_.cell.y * 0.8f});
     cells = cells.value_or(box).joined(box);
     if (is_held || std::count(in_tray.begin(), in_tray.end(), loss->entry.position) > 0) continue;
     in_tray.push_back(loss->entry.position);
-    canvas_.box(box,
-                box.size().x < 14 ? Paint{.fill = red, .corner = 2} : Paint{canvas_.tint(red, 0.1f), red, 2, true});
     if (moment_.progress(loss->at) < 1) canvas_.begin_moving();
-    if (grid_.shows(box)) paint_entry_text(loss->entry, box, red);
+    if (grid_.shows(box)) paint_ghost(loss->entry, box);
     canvas_.end_moving();
   }
   for (const std::optional<Box>& frame : frames)
     if (frame) canvas_.box(frame->grown(1.5f), {.line = red, .width = 2.5f});
   canvas_.unclip();
+  if (taken && is_default(subject_)) {
+    const Type type{canvas_.tone(Tone::waiting), 12, true, Align::right};
+    canvas_.box(taken->grown(1.5f), {.line = type.colour, .width = 2.5f});
+    canvas_.explain(*taken, tr("Other entries have taken the places of the lost ones."));
+    if (block.rows.front().label.size().y >= grid_.cell.y + 12)
+      canvas_.label({std::max(taken->max.x, grid_.left + 180), taken->max.y + 11},
+                    tr("new entries, in the lost ones' place"), type);
+  }
   paint_loss_words(block, cells.value_or(Box{}), in_tray.empty());
 }
 
@@ -106,11 +142,14 @@ void Painter::paint_loss_words(const Block& block, const Box& cells, bool is_hel
   const std::string what = block.log->kind != Kind::replica ? trf("{} lost in a crash", count)
                            : is_held                        ? trf("{} confirmed, but missing", count)
                                                             : trf("{} confirmed, then lost", count);
-  const std::string why = block.log->kind != Kind::replica ? tr("it was only in memory")
-                          : last.was_in_memory             ? trf("{} crashed before fsync", leader)
-                          : block.log->copies.size() == 1  ? tr("one copy, not on disk")
-                          : last.was_there                 ? trf("{} did not keep its copy", leader)
-                                                           : trf("never copied to {}", leader);
+  std::string why = block.log->kind != Kind::replica ? tr("it was only in memory")
+                    : last.was_in_memory             ? trf("{} crashed before fsync", leader)
+                    : block.log->copies.size() == 1  ? tr("one copy, not on disk")
+                    : last.was_there                 ? trf("{} did not keep its copy", leader)
+                                                     : trf("never copied to {}", leader);
+  const auto drawn =
+      std::lround((std::min(cells.max.x, grid_.right) - std::max(cells.min.x, grid_.left)) / grid_.pitch);
+  if (is_default(subject_) && drawn > 0 && std::cmp_less(drawn, count)) why += trf("; {} shown", drawn);
   const Type type{canvas_.tone(Tone::bad), canvas_.is_narrow() ? 12 : 14, true};
   const Type small{type.colour, 12};
   const float width = std::max(canvas_.width_of(what, type), canvas_.width_of(why, small));
@@ -184,9 +223,10 @@ void Painter::paint_unapplied(const Block& block, const Row& row) {
                   {grid_.x(block, end_of(row)) - 1, below - 2}};
   canvas_.box(cells, {.line = ink, .width = 2});
   const Type type{ink, 12, true};
-  canvas_.label(
-      {std::min(cells.min.x + 2, canvas_.room().max.x - canvas_.width_of(tr("not applied yet"), type)), below + 7},
-      tr("not applied yet"), type);
+  const std::string words = tr("not applied yet");
+  const float x = std::min(cells.min.x + 2, canvas_.room().max.x - canvas_.width_of(words, type));
+  if (!canvas_.label({x, below + 7}, words, type) && row.label.size().y >= grid_.cell.y + 12)
+    canvas_.label({x, cells.min.y - 9}, words, type);
   const std::string sentence = trf("Entries that {} has stored, but does not show to readers yet: {}.",
                                    moment_.name(row.copy->node), std::llround(end_of(row) - applied));
   canvas_.explain(cells, sentence);

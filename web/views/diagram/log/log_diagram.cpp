@@ -1,6 +1,7 @@
 #include "web/views/diagram/log/log_diagram.h"
 
 #include <algorithm>
+#include <cmath>
 
 #include "web/base/words.h"
 #include "web/views/diagram/log/log_painter.h"
@@ -56,8 +57,15 @@ void Painter::paint_heading(const Block& block) {
     canvas_.name_in({{row.label.min.x + 2, block.top}, {grid_.left - 4, block.top + 14}},
                     moment_.worded(block.log->name), {canvas_.colours().muted, 12, true});
   const float right =
-      moment_.live.of(row.copy->node).queue ? grid_.x(block, block.log->end.at_or(moment_.now, 0)) - 1 : grid_.right;
-  const auto every = static_cast<std::int64_t>(grid_.pitch >= 24 ? 1 : grid_.pitch >= 9 ? 5 : 10);
+      moment_.live.of(row.copy->node).queue ? grid_.x(block, block.log->end.at_or(moment_.now, 0)) - 1 : block.right;
+  const float widest =
+      canvas_.width_of(std::to_string(std::llround(block.log->end.at_or(moment_.now, 0))), {0, 12, true});
+  const auto is_numbered = [](const Cell& cell) { return cell.entry.text == std::to_string(cell.entry.position); };
+  for (const Row& each : block.rows)
+    if (grid_.usual_group && grid_.cell.x >= widest + 8 && each.copy->find(moment_.now, is_numbered)) return;
+  const auto every = static_cast<std::int64_t>(grid_.pitch >= std::max(24.0f, widest + 8) ? 1
+                                               : grid_.pitch >= 9                         ? 5
+                                                                                          : 10);
   for (auto position = static_cast<std::int64_t>(block.first); grid_.x(block, static_cast<double>(position)) < right;
        ++position)
     if (const Box box = grid_.box(block, row.y, static_cast<double>(position));
@@ -102,7 +110,7 @@ namespace {
 
 class LogDiagram final : public Primitive {
  public:
-  explicit LogDiagram(const Subject& subject) : subject_(subject) {}
+  explicit LogDiagram(const Subject& subject) : subject_(subject), traffic_(is_default(subject)) {}
   void observe(const Step& step) override {
     history_.observe(step);
     traffic_.observe(step);

@@ -13,6 +13,7 @@ constexpr float kClientLine = 22;
 constexpr float kLeastRow = 15;
 constexpr float kBandName = 14;
 constexpr float kBandGap = 4;
+constexpr float kShortLog = 16;
 
 /// So many columns, up to the limit. What lies too far back is given up, and the columns widen again.
 double within(double back, double limit) { return std::min(back, limit - 2 * (back - limit)); }
@@ -26,7 +27,11 @@ class Layout {
     choose(history, traffic);
     if (grid_.blocks.empty()) return {};
     grid_.has_column = !canvas_.is_narrow() && !grid_.clients.empty();
-    top_ = room_.min.y + (grid_.has_column || grid_.clients.empty() ? 0 : kClientLine);
+    grid_.has_list = canvas_.is_narrow() && is_default(subject_) && room_.size().y >= 320;
+    if (grid_.has_list) keep_clients(room_.size().y * 0.35f / kClientLine);
+    const std::size_t lines = grid_.has_list ? grid_.clients.size() : grid_.has_column || grid_.clients.empty() ? 0 : 1;
+    top_ = room_.min.y + kClientLine * static_cast<float>(lines);
+    if (is_default(subject_)) grid_.usual_group = usual_group();
     thin_out();
     const bool all_plain =
         std::all_of(grid_.blocks.begin(), grid_.blocks.end(), [](const Block& block) { return block.is_plain; });
@@ -53,6 +58,27 @@ class Layout {
   bool is_large() const { return room_.size().x >= 680 && room_.size().y >= 320; }
   /// As in the workbench, where more room should give larger cells and not more of them.
   bool is_wide() const { return is_large() && room_.size().x >= 1040; }
+
+  void keep_clients(float count) {
+    const std::size_t kept = std::min(grid_.clients.size(), static_cast<std::size_t>(std::max(1.0f, count)));
+    grid_.left_out += grid_.clients.size() - kept;
+    grid_.clients.resize(kept);
+  }
+
+  std::optional<std::string> usual_group() const {
+    std::string group;
+    for (const Block& block : grid_.blocks)
+      for (const Row& row : block.rows) {
+        const double first = row.copy->end.at_or(moment_.now, 0) - static_cast<double>(kShortLog);
+        for (const LogHistory::Cell& cell : row.copy->recent(moment_.now)) {
+          const std::string& own = cell.entry.short_group;
+          if (own.empty() || static_cast<double>(cell.entry.position) < first) continue;
+          if (!group.empty() && own != group) return std::nullopt;
+          group = own;
+        }
+      }
+    return group;
+  }
 
   void complete(Block& block, const LogTraffic& traffic) const {
     const LogHistory::Log& log = *block.log;
@@ -212,9 +238,7 @@ class Layout {
     const float needed = std::min(room_.size().y, 46 * static_cast<float>(clients.size()));
     const float bottom = std::max(grid_.footer.min.y, room_.min.y + needed - kFooter);
     const float top = std::clamp(bottom - needed, room_.min.y, grid_.blocks.front().top + above(grid_.blocks.front()));
-    const auto most = static_cast<std::size_t>(std::max(1.0f, (bottom - top) / kLeastClient));
-    grid_.left_out += clients.size() - std::min(most, clients.size());
-    clients.resize(std::min(most, clients.size()));
+    keep_clients((bottom - top) / kLeastClient);
     const bool is_small = clients.size() == 1 && !grid_.blocks.front().is_plain && !is_default(subject_) &&
                           moment_.live.of(clients.front().node).captions.empty();
     const float width = is_wide() ? 140 : is_small ? 68 : 98;
@@ -278,7 +302,6 @@ class Layout {
     constexpr float kPitchWithText = 28;
     constexpr float kLeastPitch = 7;
     constexpr float kPitchWithTerm = 14;
-    constexpr float kShortLog = 16;
     const float width = grid_.right - grid_.left;
     const float widest = widest_text();
     const float wide_pitch =
@@ -294,12 +317,14 @@ class Layout {
     }
     columns = std::max(columns, std::clamp<double>(longest, std::floor(width / std::max(usual_pitch, wide_pitch)),
                                                    std::floor(width / usual_pitch)));
-    columns = std::max(columns, within(longest, std::min(kShortLog, width / kPitchWithTerm)));
+    if (!grid_.usual_group) columns = std::max(columns, within(longest, std::min(kShortLog, width / kPitchWithTerm)));
     columns = std::min<double>(columns, std::clamp<float>(width / kLeastPitch, 2, facts::LogCopy::kMostEntries));
     grid_.pitch = width / static_cast<float>(columns);
     for (Block& block : grid_.blocks) {
       const double spare = block.log->kind >= LogHistory::Kind::table ? 0 : 1;
       block.first = std::max(origin_of(block), moment_.sliding(block.log->end) + spare - columns);
+      const float end = std::max(grid_.left + grid_.pitch, grid_.x(block, moment_.sliding(block.log->end) + 1));
+      block.right = is_default(subject_) ? std::min(grid_.right, end) : grid_.right;
     }
   }
 

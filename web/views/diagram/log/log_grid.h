@@ -5,7 +5,7 @@
 
 #include "web/model/diagram/log_history.h"
 #include "web/model/diagram/log_traffic.h"
-#include "web/views/diagram/primitive.h"
+#include "web/views/diagram/user_look.h"
 
 namespace netsplit::diagram::logs {
 
@@ -28,6 +28,7 @@ struct Block {
   float top = 0;          ///< Of its heading.
   float tray = 0;         ///< The middle of the line for its losses.
   double first = 0;       ///< The position at the left edge. It has a fraction while the columns scroll.
+  float right = 0;        ///< Where its empty cells end.
 };
 
 /// Where the parts of a log diagram are at one moment.
@@ -49,6 +50,9 @@ struct Grid {
   std::vector<Client> clients;
   bool names_bands = false;
   bool has_column = false;  ///< The clients stand right of the cells. Otherwise they are a line at the top.
+  bool has_list = false;    ///< In place of that line, each has a line of its own, which tells its links in words.
+  /// The `short_group` of all recent entries, if they agree. The legend names it, so the cells need not.
+  std::optional<std::string> usual_group;
   Box footer;
   float left = 0;  ///< This and the next: the edges of the cells.
   float right = 0;
@@ -69,11 +73,6 @@ struct Grid {
   }
   bool shows(const Box& box) const { return box.min.x >= left - 1 && box.max.x <= right + 1; }
 };
-
-/// No author has chosen the picture, or what it says of its clients.
-inline bool is_default(const Subject& subject) {
-  return subject.picture.diagrams && subject.picture.diagrams->has_companions;
-}
 
 Grid lay_out(const LogHistory& history, const LogTraffic& traffic, const Subject& subject, const Moment& moment,
              const Canvas& canvas);

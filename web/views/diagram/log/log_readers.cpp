@@ -29,7 +29,8 @@ void Painter::paint_lag(const Block& block, double next, Point tip, const Box& p
   const Type type{canvas_.tone(Tone::waiting), 12, true};
   const float y = tip.y + 7;
   const float end = std::max(pointer.max.x + 3, grid_.x(block, moment_.sliding(block.log->end)) - 3);
-  const std::string words = trf("{} behind", behind);
+  const auto shown = std::llround(block.log->end.at_or(moment_.now, 0) - block.first);
+  const std::string words = shown < behind ? trf("{} behind, {} shown", behind, shown) : trf("{} behind", behind);
   const float width = canvas_.width_of(words, type);
   canvas_.path(std::array{Point{pointer.max.x + 3, y}, Point{end, y}, Point{end, tip.y}}, {type.colour, 2});
   const bool inside = end - pointer.max.x > width + 28;
@@ -66,8 +67,13 @@ void Painter::paint_group(const Block& block, const LogTraffic::Group& group, fl
   const auto owner = std::find_if(group.readers.begin(), group.readers.end(), [&](const auto& item) {
     return owns(item.first) && item.second.reads.at_or(now, false);
   });
-  const double saved =
-      told && told->saved ? static_cast<double>(*told->saved) : static_cast<double>(block.rows.front().copy->origin);
+  // An offset that has expired still tells how far the group had come.
+  auto saved = static_cast<double>(block.rows.front().copy->origin);
+  const auto past = group.assignment.until(now);
+  if (const auto last =
+          std::find_if(past.rbegin(), past.rend(), [](const auto& c) { return c.value.saved.has_value(); });
+      last != past.rend())
+    saved = static_cast<double>(*last->value.saved);
   if (owner != group.readers.end()) {
     if (told && told->saved && saved + 1 < owner->second.next.at_or(now, 0)) {
       const Box flag =
@@ -77,8 +83,9 @@ void Painter::paint_group(const Block& block, const LogTraffic::Group& group, fl
     }
     paint_reader(owner->first, owner->second, true);
   } else if (told) {
-    const Box mark = paint_pointer(tip_at(saved), prefix + (told->rebalances ? tr("nobody: rebalance") : tr("nobody")),
-                                   canvas_.tone(Tone::waiting), false);
+    const Box mark =
+        paint_pointer(tip_at(saved), prefix + (told->rebalances ? tr("nobody: rebalance") : tr("no reader")),
+                      canvas_.tone(Tone::waiting), false);
     paint_lag(block, saved, tip_at(saved), mark);
     const std::string sentence =
         (told->rebalances ? trf("Nobody reads {} while the group {} rebalances.", log, group.name)
@@ -116,8 +123,9 @@ void Painter::paint_handling(const Cell& cell, const Box& box) {
   if (handling->holder == kNobody) return;
   const std::string& holder = moment_.name(handling->holder);
   const Type type{is_down(handling->holder) ? canvas_.tone(Tone::bad) : 0, 12, true, Align::centre};
-  const Point at{box.centre().x, box.max.y + 11};
-  canvas_.box(canvas_.box_of(at, holder, type), {.fill = canvas_.colours().background});
+  const Point at{std::min(box.centre().x, grid_.right - canvas_.width_of(holder, type) / 2), box.max.y + 11};
+  if (const Box place = canvas_.box_of(at, holder, type); canvas_.is_free(place))
+    canvas_.box(place, {.fill = canvas_.colours().background});
   canvas_.label(at, holder, type);
   canvas_.explain(canvas_.box_of(at, holder, type),
                   trf("{} was given {}. It is hidden from the others.", holder, moment_.worded(cell.entry.text)));

@@ -2,11 +2,12 @@
 #include <array>
 #include <map>
 #include <set>
+#include <utility>
 
 #include "icons.h"
 #include "web/base/format.h"
 #include "web/base/words.h"
-#include "web/views/diagram/node_marks.h"
+#include "web/views/diagram/user_look.h"
 #include "web/views/diagram/votes/votes_sets.h"
 
 namespace netsplit::diagram::votes {
@@ -42,6 +43,7 @@ class Hall {
     for (const auto& [node, box] : heads_) paint_head(node, box);
     for (std::size_t i = 0; i < cells_.size(); ++i) paint_voter(scene_.voters[i], cells_[i].second);
     if (commits_) paint_traces();
+    if (is_default(scene_.subject)) paint_cuts();
     if (scene_.subject.shows("outcome")) paint_outcome(scene_, sets_, cells_, foot_);
     if (const std::size_t rest = scene_.voters.size() - cells_.size(); rest > 0)
       canvas_.label({canvas_.room().max.x, cells_.back().second.centre().y}, trf("+{}", rest),
@@ -86,7 +88,7 @@ class Hall {
     if (has_heads) lay_out_heads({all.min + Point{1, 1}, {all.max.x - 1, all.min.y + head}});
   }
 
-  /// Collectors get cards. Clients stand to their left, as far as there is room.
+  /// Collectors get cards. Clients stand over them in a default picture, or else to their left, as far as there is room.
   void lay_out_heads(Box box) {
     std::vector<NodeId> cards;
     std::vector<NodeId> clients;
@@ -95,6 +97,21 @@ class Hall {
       (std::any_of(scene_.rounds.begin(), scene_.rounds.end(), is_its) ? cards : clients).push_back(node);
     }
     cards.resize(std::min(cards.size(), static_cast<std::size_t>(box.size().x / 96)));
+    if (const float rise = cards.empty() ? 0 : 72;
+        is_default(scene_.subject) && box.min.y - rise >= canvas_.room().min.y) {
+      users_ = std::exchange(clients, {});
+      users_.resize(std::min(users_.size(), static_cast<std::size_t>(box.size().x / 124)));
+      const auto count = static_cast<float>(users_.size());
+      const float width = std::min(170.0f, box.size().x / std::max(1.0f, count));
+      float x = box.centre().x - width * count / 2;
+      // They stand on their own side of a cut.
+      for (std::size_t i = cards.size(); cards.size() > 1 && !users_.empty() && i-- > 0;)
+        if (!is_cut(users_.front(), cards[i]))
+          x = std::min(box.min.x + box.size().x * static_cast<float>(i) / static_cast<float>(cards.size()),
+                       box.max.x - width * count);
+      for (const NodeId user : users_)
+        heads_[user] = box_around({std::exchange(x, x + width) + width / 2, box.centre().y - rise}, {width, 40});
+    }
     const float client = canvas_.is_narrow() ? 92 : 170;
     for (const NodeId node : clients) {
       if (box.size().x - client < static_cast<float>(cards.size()) * 200) break;
@@ -110,7 +127,10 @@ class Hall {
   }
 
   void paint_verdict(const Round& round, const Box& box, Align align) {
-    if (round.decided > moment_.now) return;
+    if (round.decided > moment_.now) {
+      if (commits_ && box.size().x < 130) canvas_.text_in(box, tr("yes votes"), {canvas_.colours().muted, 12});
+      return;
+    }
     const std::string verdict = moment_.worded(round.tally.verdict);
     const Type type{round.tally.failed ? scene_.alarm() : canvas_.tone(Tone::good), 14, true, align};
     if (!commits_ || !canvas_.text_in(box, trf("decided: {}", verdict), type)) canvas_.text_in(box, verdict, type);
@@ -132,13 +152,14 @@ class Hall {
   }
 
   void paint_head(NodeId node, const Box& box) {
-    NodeLook look = look_of(moment_, scene_.subject, node);
+    const bool is_user = std::count(users_.begin(), users_.end(), node) > 0;
+    NodeLook look = (is_user ? user_look : look_of)(moment_, scene_.subject, node);
     if (commits_ && !look.down && look.icon != std::string_view(ICON_PAUSE) && scene_.latest(Purpose::commit, node)) {
       look.status = moment_.worded(tr("coordinator"));
       look.tone = Tone::plain;
     }
     const std::vector<const Round*> rounds = rounds_of(node);
-    if (rounds.empty() && box.size().x <= 110) {
+    if (is_user || (rounds.empty() && box.size().x <= 110)) {
       paint_node_label(canvas_, look, node, box_around(box.centre(), {box.size().x, 40}));
       return;
     }
@@ -190,9 +211,9 @@ class Hall {
     }
     if (holds.locked) {
       canvas_.box(tile, {canvas_.tint(colour, 0.14f), colour, 2, down});
-      const float size = std::min(tile.size().y * 0.72f, 38.0f);
-      const bool has_word =
-          canvas_.text_in({{tile.min.x + size + 8, tile.min.y}, tile.max}, text, {colour, 14, true, Align::centre});
+      const float size = std::min({tile.size().y * 0.72f, tile.size().x > 80 ? tile.size().x * 0.28f : 38.0f, 38.0f});
+      const bool has_word = canvas_.text_in({{tile.min.x + size + 8, tile.min.y}, tile.max - Point{3, 0}}, text,
+                                            {colour, 14, true, Align::centre});
       paint_padlock(canvas_, {has_word ? tile.min.x + size / 2 + 8 : tile.centre().x, tile.centre().y}, size, colour);
       return tr("It has voted yes, and stays locked until it hears the decision.");
     }
@@ -248,6 +269,37 @@ class Hall {
             Point{to.centre().x - lean * to.size().x * 0.5f, to.min.y - 3}};
   }
 
+  bool is_cut(NodeId a, NodeId b) const {
+    return moment_.world().network().is_cut(a, b) || moment_.world().network().is_cut(b, a);
+  }
+
+  /// A line between neighbours in a row, and a dashed way from a head to a voter if the cut parts no neighbours.
+  void paint_cuts() {
+    const Stroke stroke{canvas_.tone(Tone::bad), 2, true};
+    const auto paint_cut = [&](NodeId a, NodeId b, Point from, Point to) {
+      const std::string sentence = trf("The network is cut between {} and {}.", moment_.name(a), moment_.name(b));
+      canvas_.line(from, to, stroke);
+      canvas_.circle(from, 9, {.fill = canvas_.colours().background});
+      canvas_.icon(from, 14, stroke.colour, ICON_SCISSORS);
+      canvas_.explain(box_around(from, {18, 18}), sentence);
+      canvas_.say(sentence);
+    };
+    bool has_line = false;
+    for (const auto* row : {&heads_, &tiles_})
+      for (auto left = row->begin(); left != row->end(); ++left) {
+        const auto right = std::find_if(std::next(left), row->end(),
+                                        [&](const auto& other) { return other.second.min.y == left->second.min.y; });
+        if (right == row->end() || !is_cut(left->first, right->first)) continue;
+        const float x = (left->second.max.x + right->second.min.x) / 2;
+        paint_cut(left->first, right->first, {x, left->second.min.y - 10}, {x, left->second.max.y + 24});
+        has_line = true;
+      }
+    for (const auto& head : heads_)
+      for (const auto& tile : tiles_)
+        if (const auto [from, to] = way_down(head.first, tile.first); !has_line && is_cut(head.first, tile.first))
+          paint_cut(head.first, tile.first, lerp(from, to, 0.4f), from);
+  }
+
   /// A message on its way takes the place of the one before it.
   void paint_traces() {
     std::set<std::pair<NodeId, NodeId>> busy;
@@ -256,6 +308,7 @@ class Hall {
       const VotesHistory::Trace* trace = track.at(moment_.now);
       if (!trace || busy.contains(link) || !heads_.contains(link.first) || !tiles_.contains(link.second)) continue;
       const bool lost = trace->lost;
+      if (!lost && is_cut(link.first, link.second)) continue;
       const auto [from, to] = way_down(link.first, link.second);
       const bool blocks = lost && scene_.history.locked_since(link.second, moment_.now) != kForever;
       const ImU32 colour = blocks ? scene_.alarm() : lost ? canvas_.colours().faint : canvas_.colours().muted;
@@ -266,7 +319,7 @@ class Hall {
       const std::string text = lost ? trf("{}: lost", name) : name;
       const Type type{colour, 12, true, to.x < from.x - 1 ? Align::right : Align::left};
       const Point at = lerp(from, to, 0.6f) + Point{to.x < from.x - 1 ? -12.0f : 12.0f, -4};
-      if (heads_.size() == 1 || blocks) canvas_.label(at, text, type);
+      if (heads_.size() == users_.size() + 1 || blocks) canvas_.label(at, text, type);
       canvas_.explain(
           box_around(lerp(from, to, 0.6f), {24, 24}),
           trf("The last message from {} to {}: {}.", moment_.name(link.first), moment_.name(link.second), text));
@@ -301,6 +354,7 @@ class Hall {
   float margin_ = 0;
   Box foot_;
   Cells cells_;
+  std::vector<NodeId> users_;  ///< The heads that stand in a row of their own.
   std::map<NodeId, Box> heads_;
   std::map<NodeId, Box> tiles_;
 };

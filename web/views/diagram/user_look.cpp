@@ -1,0 +1,41 @@
+#include "web/views/diagram/user_look.h"
+
+#include "web/base/format.h"
+#include "web/base/words.h"
+#include "web/model/run/run_index.h"
+
+namespace netsplit::diagram {
+
+/// A request that is merely on its way does not count, so the words stay calm.
+NodeLook user_look(const Moment& moment, const Subject& subject, NodeId node) {
+  constexpr OpId kRequestsLookedAt = 512;
+  constexpr Duration kLongWait = ms(300);
+  const World& world = moment.world();
+  NodeLook look = look_of(moment, subject, node);
+  if (look.status == look.name) look.status.clear();
+  if (!is_default(subject) || world.state(node) != HostState::up) return look;
+  const Operation* ended = nullptr;
+  Duration wait{};
+  for (OpId id = world.operations(); !ended && id > 0 && world.operations() - id < kRequestsLookedAt; --id) {
+    const Operation* op = find_operation(moment.timeline.recorder(), id - 1);
+    if (!op || op->client != node) continue;
+    if (op->completed_record < world.records())
+      ended = op;
+    else
+      wait = moment.now - op->invoked;
+  }
+  if (wait >= kLongWait) {
+    look.status = trf("waits for {}", short_duration(wait / ms(100) * ms(100)));
+    look.tone = Tone::waiting;
+  } else if (ended && ended->outcome != Outcome::ok) {
+    look.status = tr("request failed");
+    look.tone = Tone::waiting;
+  } else if (ended) {
+    const Duration ago = moment.now - ended->completed;
+    look.status = ago < kLongAgo ? tr("was served") : trf("served {} ago", short_duration(ago / ms(1000) * ms(1000)));
+    look.tone = ago < kLongAgo ? Tone::good : Tone::plain;
+  }
+  return look;
+}
+
+}  // namespace netsplit::diagram
