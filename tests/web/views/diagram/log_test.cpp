@@ -169,6 +169,12 @@ TEST_CASE("a default log does not pass old news for the present", "[full]") {
   CHECK_THAT(texts_at(easel, "kafka/last_replica_standing", ms(12000)), ContainsSubstring("|no leader|"));
 }
 
+TEST_CASE("a default log tells that it is stuck, and which way a cut goes", "[full]") {
+  Easel easel;
+  CHECK_THAT(texts_at(easel, "raft/half_cut_leader", ms(13333), {378, 520}),
+             ContainsSubstring("entries are not committed|") && ContainsSubstring("|cut only from s2 to s1|"));
+}
+
 TEST_CASE("a loss is a gap in the leader's log, or other entries have taken its place", "[full]") {
   Easel easel;
   texts_at(easel, "kafka/last_replica_standing", ms(17333));

@@ -105,7 +105,7 @@ TEST_CASE("the votes need no picture, and say when there are none", "[full]") {
 TEST_CASE("default votes show the user and the cut, and no arrow crosses it", "[full]") {
   Easel easel;
   easel.open(Easel::load("transactions/paxos_commit"), DiagramKind::votes);
-  for (const Point size : {Point{378, 560}, Point{1100, 560}}) {
+  for (const Point size : {Point{378, 520}, Point{1100, 560}}) {
     easel.draw(ms(6667), size);
     CHECK(easel.marks("client: waits").at(0).box.min.x < easel.marks("cut between a1 and a2").at(0).box.min.x);
     CHECK(easel.marks("cut between r1 and r2").size() == 1);

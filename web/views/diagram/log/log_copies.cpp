@@ -54,6 +54,12 @@ void Painter::paint_commit_words(const Block& block, const Box& line) {
     canvas_.label({grid_.left, grid_.footer.centre().y + 1}, tr("no leader"), {canvas_.tone(Tone::waiting), 14, true});
     return canvas_.say(tr("The log has no leader."));
   }
+  if (const auto open = std::llround(block.log->end.at_or(now, 0) - last - 1);
+      is_default(subject_) && &block == &grid_.blocks.back() && last + 1 < block.first && open > 0) {
+    const std::string words = trf("{} entries are not committed", open);
+    canvas_.label({grid_.left, grid_.footer.centre().y + 1}, words, {canvas_.tone(Tone::waiting), 14, true});
+    return canvas_.say(words + ".");
+  }
   if (holders == 0) return;
   const std::string sentence = trf("All entries up to {} are committed. The last of them is on {} of {} copies.",
                                    std::llround(last), holders, copies);
@@ -196,7 +202,15 @@ void Painter::paint_cuts(const Block& block) {
         continue;
       }
       side = i;
-      paint_cut_line(block, block.rows[j].label.max.y + 1.5f, sentence);
+      const float y = block.rows[j].label.max.y + 1.5f;
+      paint_cut_line(block, y, sentence);
+      if (const bool down = network.is_cut(upper, lower); is_default(subject_) &&
+                                                          down != network.is_cut(lower, upper) &&
+                                                          block.rows[j].label.size().y >= grid_.cell.y + 26)
+        canvas_.label(
+            {grid_.left + 6, y - 8},
+            trf("cut only from {} to {}", moment_.name(down ? upper : lower), moment_.name(down ? lower : upper)),
+            {stroke.colour, 12, true});
     }
 }
 

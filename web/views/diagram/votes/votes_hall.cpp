@@ -13,6 +13,8 @@
 namespace netsplit::diagram::votes {
 namespace {
 
+constexpr float kUserRow = 72;
+
 /// The n-th of so many equal rows of a box.
 Box row_of(const Box& box, std::size_t n, std::size_t rows) {
   const float height = box.size().y / static_cast<float>(rows);
@@ -64,7 +66,8 @@ class Hall {
   }
 
   void lay_out() {
-    const Box& room = canvas_.room();
+    Box room = canvas_.room();
+    if (is_default(scene_.subject) && !scene_.others.empty() && room.size().y >= 320) room.min.y += kUserRow;
     const Point size{std::min(room.size().x, 760.0f), std::min(room.size().y, 380.0f)};
     const Box all = box_around(room.centre(), size);
     const bool has_heads = !scene_.others.empty() && (size.y >= 180 || commits_);
@@ -97,7 +100,7 @@ class Hall {
       (std::any_of(scene_.rounds.begin(), scene_.rounds.end(), is_its) ? cards : clients).push_back(node);
     }
     cards.resize(std::min(cards.size(), static_cast<std::size_t>(box.size().x / 96)));
-    if (const float rise = cards.empty() ? 0 : 72;
+    if (const float rise = cards.empty() ? 0 : kUserRow;
         is_default(scene_.subject) && box.min.y - rise >= canvas_.room().min.y) {
       users_ = std::exchange(clients, {});
       users_.resize(std::min(users_.size(), static_cast<std::size_t>(box.size().x / 124)));
