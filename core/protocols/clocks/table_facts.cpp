@@ -1,9 +1,52 @@
 #include "core/protocols/clocks/table_facts.h"
 
+#include "core/protocols/clocks/time_client.h"
+#include "core/protocols/clocks/time_peer.h"
 #include "core/protocols/clocks/time_store.h"
 #include "core/protocols/parts/clocks/clock_table.h"
 
 namespace netsplit::clocks {
+namespace {
+
+/// REQUIRES: the keeper knows the time.
+parts::BoundedClock bounded_clock(const World& world, NodeId node, const Timekeeper& keeper,
+                                  const TimekeeperConfig& config) {
+  const TimeSample& sample = *keeper.used;
+  const Time elapsed = world.clock(node).elapsed(world.now());
+  const bool frozen = config.mutation == TimekeeperConfig::Mutation::frozen_uncertainty;
+  return {node, elapsed + sample.ahead, uncertainty_of(sample, frozen ? sample.asked : elapsed, config.drift_ppm),
+          uncertainty_of(sample, sample.asked + config.poll, config.drift_ppm)};
+}
+
+/// Those of the nodes that do nothing but keep time. Peers know no bound, so their bars are their errors.
+void add_kept_clocks(const World& world, std::vector<facts::Table>& all) {
+  facts::Table table{"Clocks"};
+  std::size_t clocks = 0;
+  for (std::size_t i = 0; i < world.nodes(); ++i) {
+    const auto* client = present_role<TimeClient>(world, i);
+    const auto* peer = present_role<TimePeer>(world, i);
+    clocks += client || peer ? 1 : 0;
+    if (client && client->keeper.knows()) {
+      parts::BoundedClock clock = bounded_clock(world, node_id(i), client->keeper, client->config.keeper);
+      if (const auto* server = world.role(client->config.keeper.servers.front()).as<TimeServer>())
+        clock.reading += server->config.leap.taken_off(world.now());
+      parts::add_bounded_clock(world, clock, table);
+      table.note = facts::Table::Text{"Each bar is the interval in which a node believes the true time to be."};
+    } else if (peer) {
+      const Duration error = world.clock(node_id(i)).wall(world.now()) + peer->moved - world.now();
+      table.rows.push_back({{{world.host(node_id(i)).name}, {in_milliseconds(error)}},
+                            {{std::min(error, {}).count(), std::max(error, {}).count(), Tone::active}},
+                            node_id(i)});
+      table.high = std::max(table.high, std::chrono::abs(error).count());
+      table.low = -table.high;
+    }
+  }
+  table.room = clocks;
+  table.marks.push_back({"true time", 0});
+  if (clocks > 0) all.push_back(std::move(table));
+}
+
+}  // namespace
 
 void read_stored_values(const World& world, NodeId node, std::vector<facts::StoredValue>& out) {
   const auto* store = world.role(node).as<TimeStore>();
@@ -22,8 +65,9 @@ void read_stored_values(const World& world, NodeId node, std::vector<facts::Stor
     out.push_back({lost->key, lost->erases ? "erased" : lost->value, stamp_of(*lost), true});
 }
 
-/// The clocks of the replicas that order writes by TrueTime, and the write that waits.
+/// Also the clocks of the replicas that order writes by TrueTime, and the write that waits.
 void read_tables(const World& world, std::vector<facts::Table>& all) {
+  add_kept_clocks(world, all);
   facts::Table table{"TrueTime"};
   Time commit{};
   std::size_t replicas = 0;
@@ -32,13 +76,7 @@ void read_tables(const World& world, std::vector<facts::Table>& all) {
     if (!store || store->config.order_by != OrderBy::truetime) continue;
     ++replicas;
     if (!store->keeper.knows()) continue;
-    const TimekeeperConfig& config = store->config.time;
-    const TimeSample& sample = *store->keeper.used;
-    const Time elapsed = world.clock(node_id(i)).elapsed(world.now());
-    const bool frozen = config.mutation == TimekeeperConfig::Mutation::frozen_uncertainty;
-    parts::BoundedClock clock{node_id(i), elapsed + sample.ahead,
-                              uncertainty_of(sample, frozen ? sample.asked : elapsed, config.drift_ppm),
-                              uncertainty_of(sample, sample.asked + config.poll, config.drift_ppm)};
+    parts::BoundedClock clock = bounded_clock(world, node_id(i), store->keeper, store->config.time);
     if (store->waiting) clock.waits_for = store->waiting->write.stamp.time.wall;
     commit = std::max({commit, store->disk.last_stamp, clock.waits_for.value_or(Time{})});
     parts::add_bounded_clock(world, clock, table);

@@ -66,6 +66,7 @@ void read_stored_values(const World& world, NodeId node, std::vector<facts::Stor
 
 void read_key_request(const Value& message, std::vector<facts::KeyRequest>& out) {
   if (const auto* ask = message.as<Ask>()) out.push_back({ask->request.op.key, place_of(ask->request.op.key, true)});
+  if (message.as<Find>()) out.emplace_back();  // A search has no key.
 }
 
 void read_part_transfer(const Value& message, std::vector<facts::PartTransfer>& out) {

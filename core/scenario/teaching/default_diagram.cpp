@@ -21,6 +21,8 @@ bool only_asks(const HostSpec& host) {
   return role && role->contract.empty();
 }
 
+bool is_user(const HostSpec& host) { return only_asks(host) && find_role(host.role_name)->glyph == "client"; }
+
 /// Whether something at this node can turn a call back, or send it another way.
 bool has_gate(const World& world, NodeId node) {
   const auto routes = facts_of<facts::GateRoute>(world, node);
@@ -41,7 +43,7 @@ std::vector<const HostSpec*> shown_clients(std::span<const HostSpec> hosts, std:
   std::vector<const HostSpec*> firsts;
   const bool has_racks = std::any_of(hosts.begin(), hosts.end(), [](const HostSpec& h) { return !h.rack.empty(); });
   for (const HostSpec& host : hosts) {
-    if (!only_asks(host)) continue;
+    if (!is_user(host)) continue;
     all.push_back(&host);
     const auto is_near = [&](const HostSpec* h) { return has_racks ? h->rack == host.rack : h->region == host.region; };
     if (std::none_of(firsts.begin(), firsts.end(), is_near)) firsts.push_back(&host);
@@ -50,28 +52,20 @@ std::vector<const HostSpec*> shown_clients(std::span<const HostSpec> hosts, std:
   return firsts.size() > 1 && firsts.size() <= most ? firsts : std::vector<const HostSpec*>();
 }
 
-/// What each client gets, or all together if they are many, and a lane for each of a few servers.
-ChartSpec chart_of_nodes(std::span<const HostSpec> hosts) {
-  constexpr std::ptrdiff_t kMostServers = 6;
-  const std::ptrdiff_t clients = std::count_if(hosts.begin(), hosts.end(), only_asks);
-  const bool has_lanes = std::ssize(hosts) - clients <= kMostServers;
-  const std::vector<const HostSpec*> shown = shown_clients(hosts, has_lanes ? 4 : 9);
-  ChartSpec chart{.title = "Requests a second"};
-  const auto add = [&](ChartSeries::Form form, const std::string& node, const char* text, Tone tone,
-                       const char* value) {
-    chart.series.push_back({form, {RecordKind::note, {}, node, {}, {text, {}, {}, {}, tone}}, value, node});
-  };
-  const auto add_requests = [&](const std::string& client) {
-    add(ChartSeries::Form::rate, client, "served", Tone::active, "requests/served");
-    add(ChartSeries::Form::rate, client, "failed", Tone::waiting, "requests/failed");
-    if (!has_lanes) add(ChartSeries::Form::faults, {}, "fault", Tone::bad, "");
-    chart.series.back().row = client;
-  };
-  if (shown.empty()) add_requests({});
-  for (const HostSpec* host : shown) add_requests(host->name);
-  for (const HostSpec& host : hosts)
-    if (has_lanes && !only_asks(host)) add(ChartSeries::Form::faults, host.name, "fault", Tone::bad, "");
-  return chart;
+/// What each client gets, or all together if they are more than `most`.
+DiagramSpec chart_of_clients(std::span<const HostSpec> hosts, std::size_t most, std::int64_t size) {
+  DiagramSpec spec{.kind = DiagramKind::chart, .size = size, .chart = {.title = "Users' requests a second"}};
+  for (const HostSpec* host : shown_clients(hosts, most)) {
+    const auto add = [&](ChartSeries::Form form, const std::string& node, const char* text, Tone tone,
+                         const char* value) {
+      spec.chart.series.push_back(
+          {form, {RecordKind::note, {}, node, {}, {text, {}, {}, {}, tone}}, value, host->name});
+    };
+    add(ChartSeries::Form::rate, host->name, "served", Tone::active, "requests/served");
+    add(ChartSeries::Form::rate, host->name, "failed: {}", Tone::waiting, "requests/failed");
+    add(ChartSeries::Form::faults, {}, "fault", Tone::bad, "");
+  }
+  return spec;
 }
 
 DiagramSpec chart_of(const LessonPicture::Card& card) {
@@ -127,14 +121,30 @@ std::vector<DiagramSpec> with_companions(const PictureDiagrams& diagrams, const 
     has_gates = has_gates || has_gate(start, node_id(i));
   }
   if (has_gates) all.push_back({DiagramKind::gate});
+  const std::span<const HostSpec> hosts = start.hosts();
+  const std::ptrdiff_t users = std::count_if(hosts.begin(), hosts.end(), is_user);
   // A queue is mostly empty at any one moment. Where it leaves room, a chart tells what has gone through it.
   constexpr std::size_t kMostNodesOverChart = 8;
   if (kind == DiagramKind::queue && !has_gates && start.nodes() <= kMostNodesOverChart)
-    all.push_back({.kind = DiagramKind::chart, .size = 30, .chart = {.title = "Requests a second"}});
-  if (kind == DiagramKind::chart) all.clear();
+    all.push_back(chart_of_clients(hosts, 0, 30));
+  // Which of several users suffers shows neither in the keys, nor in the copies of one key of a large store.
+  constexpr std::ptrdiff_t kMostHolders = 6;
+  if (users > 1 &&
+      (kind == DiagramKind::keys || (kind == DiagramKind::copy && std::ssize(hosts) - users > kMostHolders)))
+    all.push_back(chart_of_clients(hosts, 4, 32));
   // Other diagrams already show what their families' tables would.
-  if (kind == DiagramKind::boxes || kind == DiagramKind::chart) add_tables(all);
-  if (kind == DiagramKind::chart) all.push_back({.kind = kind, .chart = chart_of_nodes(start.hosts())});
+  if (kind == DiagramKind::boxes) add_tables(all);
+  const bool has_tables = !tables_of(start).empty();
+  if (kind == DiagramKind::chart || (kind == DiagramKind::timeline && has_tables && default_diagram(hosts) == kind)) {
+    all.clear();
+    add_tables(all);
+    if (kind == DiagramKind::timeline) all.push_back({kind});
+  }
+  if (kind == DiagramKind::chart && (users > 0 || !has_tables)) {
+    all.push_back(chart_of_clients(hosts, 10, 0));
+    for (const HostSpec& host : hosts)
+      if (!is_user(host)) all.back().nodes.push_back(host.name);
+  }
   return all;
 }
 

@@ -17,7 +17,7 @@ std::vector<ChartSeries> default_chart_series() {
     return LessonPicture::Entry{RecordKind::note, {}, {}, {}, {text, {}, {}, {}, tone}};
   };
   return {{SeriesForm::rate, line(tr("served"), Tone::active), "requests/served"},
-          {SeriesForm::rate, line(tr("failed"), Tone::waiting), "requests/failed"},
+          {SeriesForm::rate, line(tr("failed: {}"), Tone::waiting), "requests/failed"},
           {SeriesForm::faults, line(tr("fault"), Tone::bad)}};
 }
 

@@ -67,6 +67,7 @@ void CopyHistory::update_copy(NodeId node, facts::Copy copy, Time now) {
   const facts::Copy* before = track.at(now);
   if (before && *before == copy) return;
   meet(copy.tiles);
+  if (!copy.tiles.empty()) nodes_[node].first_held = std::min(nodes_[node].first_held, now);
   has_original_ |= copy.is_original;
   const auto mark = [&](const facts::Tile& tile, bool outdated) {
     if (const auto found = versions_.find(tile.text); found != versions_.end())

@@ -31,6 +31,7 @@ class CopyHistory {
   struct Node {
     Track<facts::Copy> copy;  ///< Empty for a node that is no holder.
     std::deque<Access> accesses;
+    Time first_held = kForever;
   };
   struct Link {
     Time since{};

@@ -47,7 +47,7 @@ class BoxesPainter {
     }
     for (const Place& place : scene_.places)
       if (!place.hosting) paint_chip(place);
-    if (scene_.tray) paint_tray(scene_);
+    if (scene_.tray && !(scene_.pending.empty() && scene_.subject.picture.diagrams->has_companions)) paint_tray(scene_);
     for (const Place& place : scene_.places) paint_tiles(scene_, place);
     for (const Demand& demand : scene_.demands)
       if (demand.box.size().x > 0) paint_demand(scene_, demand);
@@ -134,6 +134,14 @@ class BoxesPainter {
     canvas_.explain(box_around(way.at(0.5f), {14, 14}), sentence);
   }
 
+  /// Whether the wire between two nodes of one row would run behind a third.
+  bool is_blocked(const Place& from, const Place& to) const {
+    const Box span = from.box.joined(to.box);
+    return std::abs(from.box.min.y - to.box.min.y) <= 1 &&
+           std::any_of(scene_.places.begin(), scene_.places.end(),
+                       [&](const Place& p) { return &p != &from && &p != &to && span.contains(p.box.centre()); });
+  }
+
   /// What a failing link says of itself; empty if it has nothing to add to its name.
   std::string failure_of(const BoxesHistory::Link& link, const Place& callee) const {
     if (callee.is_out()) return {};
@@ -151,7 +159,10 @@ class BoxesPainter {
     if ((!is_recent(link.used) && !(broken && to->is_out())) || moment_.world().state(callee) == HostState::absent)
       return;
     const bool marked = broken && !to->endpoints && !scene_.in_rows && scene_.shows_causes();
-    const Curve way = way_between(from->box, to->box);
+    const Point a{from->box.centre().x, from->box.max.y};
+    const Point d{to->box.centre().x, to->box.max.y};
+    const Curve way =
+        is_blocked(*from, *to) ? Curve{a, a + Point{0, 22}, d + Point{0, 22}, d} : way_between(from->box, to->box);
     const ImU32 ink = marked ? red() : canvas_.colours().muted;
     paint_wire(way, ink, marked,
                marked ? trf("Calls from {} to {} fail.", from->look.name, to->look.name)
@@ -196,12 +207,9 @@ class BoxesPainter {
 
   void paint_list_source(const Place& gateway) {
     const Place* source = scene_.place(gateway.endpoints->source);
-    if (!source || std::abs(source->box.min.y - gateway.box.min.y) > 1) return;
+    if (!source || std::abs(source->box.min.y - gateway.box.min.y) > 1 || is_blocked(*source, gateway)) return;
     const bool cut = source->look.down;
     const Curve way = way_between(source->box, gateway.box);
-    if (std::any_of(scene_.places.begin(), scene_.places.end(),
-                    [&](const Place& p) { return p.box.contains(way.at(0.5f)); }))
-      return;
     const ImU32 ink = cut ? red() : canvas_.colours().muted;
     paint_wire(way, ink, cut,
                cut ? trf("The list of {} gets no updates, because {} is down.", gateway.look.name, source->look.name)

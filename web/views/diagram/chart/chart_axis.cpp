@@ -26,8 +26,9 @@ TimeScale latency_scale(const Canvas& canvas, Duration longest) {
           (longest + step - Duration{1}) / step * step};
 }
 
-Box paint_title(Canvas& canvas, std::string_view title) {
+Box paint_title(Canvas& canvas, std::string_view title, float taken) {
   Box room = canvas.room();
+  room.min.y += taken;
   if (title.empty() || room.size().y < 4 * kLine) return room;
   const bool large = room.size().y >= 200 && room.size().x >= 240;
   const float height = large ? kLine + 2 : kLine;

@@ -27,7 +27,7 @@ struct TimeScale {
 TimeScale latency_scale(const Canvas& canvas, Duration longest);
 
 /// Draws the title, if there is one, and returns the room under it.
-Box paint_title(Canvas& canvas, std::string_view title);
+Box paint_title(Canvas& canvas, std::string_view title, float taken = 0);
 /// A notch below `at`, and under it the label if it finds room.
 void paint_tick(Canvas& canvas, Point at, std::string_view words);
 /// A line at `y`, and under it the labels that find room. They count from `zero`.

@@ -19,7 +19,8 @@ class ChartPainter {
 
   void paint() {
     const bool is_default = subject_.spec.chart.series.empty();
-    const Box room = paint_title(canvas_, is_default ? tr("Requests a second") : subject_.spec.chart.title);
+    const Box room =
+        paint_title(canvas_, is_default ? tr("Requests a second") : subject_.spec.chart.title, paint_servers());
     if (is_default && moment_.world().operations() == 0)
       return paint_nothing(canvas_, room, tr("No client has sent a request yet."));
     collect_rows();
@@ -43,6 +44,45 @@ class ChartPainter {
 
  private:
   using Form = ChartSeries::Form;
+
+  void paint_server(NodeId node, const Box& box) {
+    const NodeLook look = look_of(moment_, subject_, node);
+    const ImU32 ink = look.tone == Tone::plain ? canvas_.colours().muted : canvas_.tone(look.tone);
+    canvas_.box(box, {canvas_.colours().node_fill, look.down ? ink : canvas_.colours().faint, 1.5f, look.down});
+    const Box lower{{box.min.x + 1, box.centre().y}, box.max - Point{1, 2}};
+    canvas_.name_in({box.min + Point{1, 2}, {lower.max.x, lower.min.y}}, look.name, {0, 12, true, Type::Align::centre});
+    canvas_.name_in(lower, look.status.substr(0, look.status.find(',')), {ink, 12, false, Type::Align::centre});
+    canvas_.explain(box, fmt::format("{}: {}.", look.name, look.status));
+    canvas_.node(box, node);
+  }
+
+  /// A chart that stands for a whole system has its servers above it, role by role. Returns their height.
+  float paint_servers() {
+    constexpr float kLineOfServers = 56;
+    const Box& room = canvas_.room();
+    if (!subject_.picture.diagrams->has_companions || subject_.spec.nodes.empty() || room.size().y < 260) return 0;
+    const std::vector<NodeId> servers = subject_.nodes(moment_.world());
+    const auto role_of = [&](NodeId node) -> const std::string& { return moment_.world().host(node).role_name; };
+    float least = 62;
+    for (const NodeId node : servers) least = std::max(least, canvas_.width_of(moment_.name(node), {0, 12, true}) + 7);
+    const float pitch = std::min(std::max(room.size().x / static_cast<float>(servers.size()), least), 124.0f) - 0.1f;
+    Point at = room.min;
+    for (auto node = servers.begin(); node != servers.end(); ++node, at.x += pitch) {
+      const bool begins = node == servers.begin() || role_of(*node) != role_of(node[-1]);
+      const auto end = std::find_if(node, servers.end(), [&](NodeId each) { return role_of(each) != role_of(*node); });
+      if (at.x > room.min.x && at.x + pitch * static_cast<float>(begins ? end - node : 1) > room.max.x) {
+        if (at.y + 2 * kLineOfServers > room.min.y + room.size().y * 0.42f) {
+          canvas_.label({room.max.x - 1, at.y + kLineOfServers + 7}, trf("and {} more nodes", servers.end() - node),
+                        {canvas_.colours().muted, 12, false, Type::Align::right});
+          break;
+        }
+        at = {room.min.x, at.y + kLineOfServers};
+      }
+      if (begins) canvas_.label(at + Point{2, 8}, role_of(*node), {canvas_.colours().muted, 12});
+      paint_server(*node, {at + Point{1, 17}, at + Point{pitch - 3, kLineOfServers - 4}});
+    }
+    return at.y + kLineOfServers - room.min.y;
+  }
 
   bool is_shown(const ChartSeries& spec) const {
     if (spec.form == Form::faults && moment_.withholds) return false;
@@ -75,6 +115,13 @@ class ChartPainter {
       if (is_shown(spec)) row->shown.push_back({&series, colour_of(spec, curves)});
       if (spec.form == Form::marks || (is_plotted(spec) && spec.form != Form::limit)) ++curves;
     }
+    // Where nobody has chosen the rows, that of a user appears with its first outcome.
+    const auto is_empty = [&](const Row& row) {
+      return std::none_of(row.shown.begin(), row.shown.end(),
+                          [&](const Shown& shown) { return shown.series->total.at(moment_.now) > 0; });
+    };
+    if (subject_.picture.diagrams->has_companions && !std::all_of(rows_.begin(), rows_.end(), is_empty))
+      std::erase_if(rows_, is_empty);
   }
 
   /// A plot gets three times the height of a lane, or all that the lanes do not need. The last rows give way if there is no room.
@@ -112,7 +159,7 @@ class ChartPainter {
         const ChartSeries& spec = series.spec;
         if (spec.row != row.name || spec.form == Form::band || spec.form == Form::faults) continue;
         if (spec.form == Form::marks && row.is_plot) continue;
-        const bool is_count = spec.value.empty() && spec.entry.amount.empty();
+        const bool is_count = spec.value == "requests/failed" || (spec.value.empty() && spec.entry.amount.empty());
         ends = std::max(ends, canvas_.width_of(label_of(spec, is_count ? "0000" : "000 ms"), label_type(spec, row, 0)));
       }
     }

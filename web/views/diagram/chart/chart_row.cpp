@@ -214,9 +214,11 @@ class RowPainter {
         order[i - 1]->y -= push;
         order[i]->y += push;
       }
-    float least = std::max(row_.box.min.y - 4, canvas_.room().min.y) + pitch / 2;
+    // Where they can, they keep off the axis and off the next row.
+    const bool fit = row_.is_plot && pitch * static_cast<float>(ends_.size()) <= row_.box.size().y;
+    float least = std::max(row_.box.min.y - (fit ? 0.0f : 4.0f), canvas_.room().min.y) + pitch / 2;
     for (End* end : order) least = (end->y = std::max(end->y, least)) + pitch;
-    float most = row_.box.max.y + (row_.box.max.y == frame_.axis_y ? 3.0f : 6.0f) - pitch / 2;
+    float most = row_.box.max.y + (fit ? 0.0f : row_.box.max.y == frame_.axis_y ? 3.0f : 6.0f) - pitch / 2;
     for (auto end = order.rbegin(); end != order.rend(); ++end) most = ((*end)->y = std::min((*end)->y, most)) - pitch;
     for (const End& end : ends_) canvas_.label({scale_.x(frame_.now) + 8, end.y}, end.words, end.type);
   }

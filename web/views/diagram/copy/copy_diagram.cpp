@@ -1,6 +1,7 @@
 #include "web/views/diagram/copy/copy_diagram.h"
 
 #include <algorithm>
+#include <set>
 #include <vector>
 
 #include "core/protocols/facts.h"
@@ -47,6 +48,22 @@ void paint_divide(const Scene& scene, float x, const Box& room) {
   canvas.say(words);
 }
 
+/// Straight, or else from side to side. Nothing if both would run behind a third card, and seem to end there.
+std::optional<std::pair<Point, Point>> clear_link(const Scene& scene, const Box& a, const Box& b) {
+  const bool right = a.centre().x < b.centre().x;
+  const std::pair<Point, Point> sides{{right ? a.max.x + 2 : a.min.x - 2, a.centre().y},
+                                      {right ? b.min.x - 2 : b.max.x + 2, b.centre().y}};
+  for (const auto& link : {link_between(a, b), sides}) {
+    const auto hides = [&](const auto& card) {
+      for (int i = 1; i < 16; ++i)
+        if (card.second.contains(lerp(link.first, link.second, static_cast<float>(i) / 16))) return true;
+      return false;
+    };
+    if (std::none_of(scene.cards.begin(), scene.cards.end(), hides)) return link;
+  }
+  return std::nullopt;
+}
+
 /// An arrow has the hue of the last tile that came along it. Among many links, that would only confuse.
 void paint_link(const Scene& scene, CopyHistory::Way way, const CopyHistory::Link& link, bool divided, bool crowded) {
   const Moment& moment = scene.moment;
@@ -57,12 +74,14 @@ void paint_link(const Scene& scene, CopyHistory::Way way, const CopyHistory::Lin
 
   const bool both_ways = !mine.empty() && !theirs.empty();
   const bool is_second = has_back && std::pair(mine.size(), way.first) < std::pair(theirs.size(), way.second);
-  const auto [from, to] = link_between(scene.cards.at(way.first), scene.cards.at(way.second));
   const World& world = moment.world();
   const bool cut = world.network().is_cut(way.first, way.second) || world.network().is_cut(way.second, way.first);
   const bool dead = cut || is_off(world.state(way.first)) || is_off(world.state(way.second));
   if (is_second && (dead || crowded || !both_ways)) return;
   if (cut && !divided) return paint_cut_link(scene, way.first, way.second);
+  const auto clear = clear_link(scene, scene.cards.at(way.first), scene.cards.at(way.second));
+  if (!clear) return;
+  const auto [from, to] = *clear;
   if (dead || mine.empty() || crowded || !scene.subject.shows("copies"))
     return scene.canvas.line(from, to, {scene.canvas.colours().faint, 1.5f, dead});
   const Point aside = right_of(unit(to - from)) * (both_ways ? 7.0f : 0.0f);
@@ -109,7 +128,8 @@ void paint_network(const Scene& scene, const Box& room) {
 
 bool paint_carried(const Scene& scene, const Packet& packet, Point at) {
   const CopyHistory::Tiles* tiles = scene.history.carried_by(packet.id);
-  if (!tiles || !scene.subject.shows("copies")) return false;
+  // In a large store, the messages about other keys would cover the cards.
+  if (!tiles || !scene.subject.shows("copies")) return scene.is_sorted;
   const std::string value = text_of(scene, *tiles);
   const float width = scene.canvas.width_of(value, {.size = 12, .bold = true}) + 14;
   const Box box =
@@ -119,6 +139,22 @@ bool paint_carried(const Scene& scene, const Packet& packet, Point at) {
   scene.canvas.explain(
       box, trf("{} on its way from {} to {}.", value, scene.moment.name(packet.from), scene.moment.name(packet.to)));
   return true;
+}
+
+/// Those that have held the key, then those that have passed it on, then those that have asked for it.
+std::vector<NodeId> nodes_with_part(const Scene& scene, const std::vector<NodeId>& all) {
+  std::set<NodeId> carriers;
+  for (const auto& [way, link] : scene.history.links())
+    if (link.delivered.at(scene.moment.now)) carriers.insert({way.first, way.second});
+  std::vector<NodeId> nodes;
+  for (const int rank : {0, 1, 2})
+    for (const NodeId node : all)
+      if (rank == (scene.has_held(node)  ? 0
+                   : scene.copy_of(node) ? 1
+                                         : 2) &&
+          (rank == 0 || carriers.contains(node) || scene.accesses_of(node) > 0))
+        nodes.push_back(node);
+  return nodes;
 }
 
 class CopyDiagram final : public Primitive {
@@ -152,8 +188,19 @@ class CopyDiagram final : public Primitive {
   }
 
  private:
-  void paint_copies(Scene& scene, const std::vector<NodeId>& nodes) const {
+  void paint_copies(Scene& scene, std::vector<NodeId> nodes) const {
+    constexpr std::size_t kFewNodes = 6;
     Box room = scene.canvas.room();
+    if (auto part = nodes_with_part(scene, nodes); scene.is_default() && nodes.size() > kFewNodes && !part.empty()) {
+      const std::string words = part.size() == nodes.size() ? trf("Copies of \"{}\"", history_.key())
+                                                            : trf("Copies of \"{}\", with {} of the {} nodes",
+                                                                  history_.key(), part.size(), nodes.size());
+      scene.canvas.name_in({room.min, {room.max.x, room.min.y + 16}}, words, {0, 12, true});
+      scene.canvas.say(words + '.');
+      room.min.y += 20;
+      nodes = std::move(part);
+      scene.is_sorted = true;
+    }
     const bool counts = std::any_of(nodes.begin(), nodes.end(), [&](NodeId node) {
       const facts::Copy* copy = scene.copy_of(node);
       return copy && copy->count;
@@ -161,8 +208,9 @@ class CopyDiagram final : public Primitive {
     const bool has_history = subject_.shows("history") && room.size().y >= 230 && !counts;
     scene.has_ribbons = has_history;
     const auto rows = static_cast<float>(nodes.size());
-    if (has_history) room.max.y -= std::min(16 + 24 * rows, room.size().y * (rows > 6 ? 0.44f : 0.38f)) + 8;
-    paint_network(scene, lay_out_cards(scene, room));
+    const float pitch = scene.is_default() ? 52 : 24;
+    if (has_history) room.max.y -= std::min(16 + pitch * rows, room.size().y * (rows > 6 ? 0.44f : 0.38f)) + 8;
+    paint_network(scene, lay_out_cards(scene, nodes, room));
     for (const NodeId node : scene.nodes) paint_card(scene, node);
     if (has_history) paint_ribbons(scene, {{room.min.x, room.max.y + 8}, scene.canvas.room().max});
     paint_traffic(scene, [&](const Packet& packet, Point at) { return paint_carried(scene, packet, at); });

@@ -8,7 +8,7 @@
 namespace netsplit::diagram::copies {
 namespace {
 
-enum class Part : std::uint8_t { other, holder, original };
+enum class Part : std::uint8_t { other, relay, holder, original };
 
 struct Column {
   std::string group;
@@ -17,6 +17,7 @@ struct Column {
 
 Part part_of(const Scene& scene, NodeId node) {
   const facts::Copy* copy = scene.history.of(node).copy.at(scene.moment.now);
+  if (copy && scene.is_sorted && !scene.has_held(node)) return Part::relay;
   return !copy ? Part::other : copy->is_original ? Part::original : Part::holder;
 }
 
@@ -38,9 +39,8 @@ void add_by_region(const Scene& scene, const std::vector<NodeId>& nodes,
 }
 
 /// A column ends where the group ends, where holders meet other nodes, and when it is full.
-std::vector<Column> columns_of(const Scene& scene, std::size_t most_rows) {
+std::vector<Column> columns_of(const Scene& scene, const std::vector<NodeId>& shown, std::size_t most_rows) {
   const World& world = scene.moment.world();
-  const std::vector<NodeId> shown = scene.subject.nodes(world);
   std::vector<Column> columns;
   const auto add = [&](NodeId node, const std::string& group, bool begins) {
     begins =
@@ -110,11 +110,12 @@ Box fit_columns(const Scene& scene, std::vector<Column>& columns, Box room) {
 
 }  // namespace
 
-Box lay_out_cards(Scene& scene, const Box& whole) {
+Box lay_out_cards(Scene& scene, const std::vector<NodeId>& shown, const Box& whole) {
   constexpr float kPad = 7;
   constexpr float kTallest = 380;
   Box room = box_around(whole.centre(), {whole.size().x - 2, std::min(kTallest, whole.size().y - 2)});
-  std::vector<Column> columns = columns_of(scene, static_cast<std::size_t>(std::clamp(room.size().y / 36, 1.0f, 4.0f)));
+  const float rows = std::clamp(room.size().y / 36, 1.0f, scene.is_default() ? 6.0f : 4.0f);
+  std::vector<Column> columns = columns_of(scene, shown, static_cast<std::size_t>(rows));
   room = fit_columns(scene, columns, room);
   if (columns.empty()) return room;
   const auto is_named = [](const Column& column) { return !column.group.empty(); };

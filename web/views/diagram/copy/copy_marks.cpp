@@ -107,7 +107,7 @@ void paint_time_axis(const Scene& scene, const Box& box) {
     scene.canvas.line({x, box.min.y}, {x, box.max.y - 13}, {colours.hairline, 1});
     scene.canvas.label({x, box.max.y - 6}, short_duration(at), {colours.muted, 12, false, Type::Align::centre});
   }
-  scene.canvas.time_axis(box, moment.from, moment.to);
+  if (moment.now <= moment.to || !scene.is_default()) scene.canvas.time_axis(box, moment.from, moment.to);
 }
 
 }  // namespace netsplit::diagram::copies

@@ -13,6 +13,16 @@ Time stale_from(const Scene& scene, const facts::Tile& tile, Time from, Time to)
   return std::max(from, scene.history.version(tile.text)->outdated.until(to - Duration{1}).back().at);
 }
 
+/// On one line, or else on as many as the box has room for.
+void paint_value(Canvas& canvas, const Box& box, const std::string& value, const Type& type) {
+  const auto line = [&](float y) { return Box{{box.min.x + 2, y - 6}, {box.max.x - 2, y + 6.01f}}; };
+  if (canvas.text_in(line(box.centre().y), value, type) || box.size().x < 36) return;
+  const std::vector<std::string_view> lines = canvas.lines_of(value, box.size().x - 4, type);
+  const float height = 14 * static_cast<float>(lines.size());
+  for (std::size_t i = 0; i < lines.size() && height <= box.size().y; ++i)
+    canvas.text_in(line(box.centre().y - height / 2 + 7 + 14 * static_cast<float>(i)), lines[i], type);
+}
+
 void paint_stretch(const Scene& scene, NodeId node, const CopyHistory::Tiles& tiles, std::pair<Time, Time> time,
                    const Box& row) {
   Canvas& canvas = scene.canvas;
@@ -29,7 +39,7 @@ void paint_stretch(const Scene& scene, NodeId node, const CopyHistory::Tiles& ti
     canvas.box({{box.min.x, top}, {box.max.x, top + height}}, {.fill = hue_of(scene, tiles[i]), .corner = 3});
   }
   const Type type{canvas.colours().on_accent, 12, true, Type::Align::centre};
-  canvas.text_in({{box.min.x + 2, box.centre().y - 6}, {late.min.x - 2, box.centre().y + 6.01f}}, value, type);
+  paint_value(canvas, {box.min, {late.min.x, box.max.y}}, value, type);
   canvas.explain(box, trf("{} had {} from {} to {}.", name, value, short_duration(from), short_duration(to)));
   if (stale == to) return;
   const std::string how_long =
@@ -68,7 +78,7 @@ void paint_accesses_over_time(const Scene& scene, NodeId node, const Box& row) {
     if (access.at > std::min(scene.moment.now, scene.moment.to)) break;
     const float x = x_of(scene, row, access.at);
     if (access.at < scene.moment.from || x < last_x + 2) continue;
-    const float width = x - last_x < 6 ? x - last_x : std::min(row.size().y, x - last_x - 1);
+    const float width = x - last_x < 6 ? x - last_x : std::min({20.0f, row.size().y, x - last_x - 1});
     const Box box{{x - width, row.min.y}, {x, row.max.y}};
     last_x = x;
     const bool wide = width >= 8;
@@ -83,9 +93,27 @@ void paint_accesses_over_time(const Scene& scene, NodeId node, const Box& row) {
   canvas.explain(row, trf("Each mark is a request of {}. Red ones went wrong.", scene.moment.name(node)));
 }
 
+/// The end of the time axis: soon after the last change, if that was early and is long past.
+Time end_of_ribbons(const Scene& scene) {
+  const Moment& moment = scene.moment;
+  Time last = moment.from;
+  for (const NodeId node : scene.nodes) {
+    const CopyHistory::Node& past = scene.history.of(node);
+    if (const auto changes = past.copy.until(moment.now); !changes.empty()) last = std::max(last, changes.back().at);
+    if (const std::size_t count = scene.accesses_of(node)) last = std::max(last, past.accesses[count - 1].at);
+  }
+  const Duration busy = last - moment.from;
+  const Duration whole = moment.to - moment.from;
+  return scene.is_default() && busy >= ms(1) && busy < whole / 10 && moment.now - last > whole / 3 ? last + busy / 4
+                                                                                                   : moment.to;
+}
+
 }  // namespace
 
-void paint_ribbons(const Scene& scene, const Box& room) {
+void paint_ribbons(const Scene& whole, const Box& room) {
+  Moment moment = whole.moment;
+  moment.to = end_of_ribbons(whole);
+  const Scene scene{whole.history, whole.subject, moment, whole.canvas, whole.nodes};
   constexpr float kAxis = 14;
   const auto is_client = [&](NodeId node) {
     const auto& accesses = scene.history.of(node).accesses;
@@ -93,6 +121,7 @@ void paint_ribbons(const Scene& scene, const Box& room) {
   };
   const auto rank = [&](NodeId node) {
     const facts::Copy* copy = scene.copy_of(node);
+    if (scene.is_default() && !scene.has_held(node)) copy = nullptr;
     return copy ? (copy->is_original ? 0 : 1) : is_client(node) ? 2 : 3;
   };
   std::vector<NodeId> rows;
@@ -100,15 +129,18 @@ void paint_ribbons(const Scene& scene, const Box& room) {
     for (const NodeId node : scene.nodes)
       if (rank(node) == wanted) rows.push_back(node);
   rows.resize(std::min(rows.size(), static_cast<std::size_t>((room.size().y - kAxis) / 12)));
-  const Box axis{{room.min.x + 62, room.min.y}, room.max - Point{14, 0}};
+  float names = 56;
+  for (const NodeId node : scene.nodes)
+    names = std::max(names, std::min(scene.canvas.width_of(moment.name(node), {0, 12}), room.size().x / 4));
+  const Box axis{{room.min.x + names + 6, room.min.y}, room.max - Point{14, 0}};
   paint_time_axis(scene, axis);
-  const float pitch =
-      std::min(24.0f, (room.size().y - kAxis) / static_cast<float>(std::max<std::size_t>(1, rows.size())));
+  const float pitch = std::min(scene.is_default() ? 52.0f : 24.0f,
+                               (room.size().y - kAxis) / static_cast<float>(std::max<std::size_t>(1, rows.size())));
   float top = room.min.y;
   for (const NodeId node : rows) {
     const Box row{{axis.min.x, top}, {axis.max.x, top + std::max(pitch - 4, std::min(13.0f, pitch - 1))}};
-    scene.canvas.name_in(box_around({room.min.x + 28, row.centre().y}, {56, 13}), scene.moment.name(node),
-                         {scene.canvas.colours().muted, 12, false, Type::Align::right});
+    scene.canvas.name_in(box_around({room.min.x + names / 2, row.centre().y}, {names + 0.1f, 13}),
+                         scene.moment.name(node), {scene.canvas.colours().muted, 12, false, Type::Align::right});
     if (is_client(node))
       paint_accesses_over_time(scene, node, row);
     else

@@ -19,7 +19,11 @@ struct Scene {
   std::vector<NodeId> nodes = {};  ///< Those that have a card, in order.
   std::map<NodeId, Box> cards = {};
   bool has_ribbons = false;
+  bool is_sorted = false;  ///< The nodes stand by their part in the key, and not as the scenario lists them.
 
+  /// Nobody has arranged this picture, so it leaves out what is empty.
+  bool is_default() const { return subject.picture.diagrams->has_companions; }
+  bool has_held(NodeId node) const { return history.of(node).first_held <= moment.now; }
   /// Whether marks may say what went wrong.
   bool blames() const { return !moment.withholds && subject.shows("stale"); }
   /// Null for a node that is no holder.
@@ -50,7 +54,7 @@ float x_of(const Scene& scene, const Box& axis, Time at);
 
 // copy_layout.cpp
 /// Places the cards in columns, and draws the frames of named groups. Returns the room that it has used.
-Box lay_out_cards(Scene& scene, const Box& room);
+Box lay_out_cards(Scene& scene, const std::vector<NodeId>& shown, const Box& room);
 
 // copy_card.cpp
 void paint_card(const Scene& scene, NodeId node);

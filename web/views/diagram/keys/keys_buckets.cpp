@@ -56,7 +56,6 @@ class Shelves {
     }
     const float head = scene_.sender != kNobody && all.size().y >= 180 ? all.size().y / 4 : 22;
     head_ = {all.min, {all.max.x, all.min.y + std::min(head, 44.0f)}};
-    foot_ = {{all.min.x, all.max.y - 24}, all.max};
     const float height = all.size().y - head - 24;
     const std::size_t count = std::min(scene_.holders.size(), static_cast<std::size_t>(std::max(1.0f, height / 15)));
     const float row = std::min(height / static_cast<float>(count), 80.0f);
@@ -64,6 +63,9 @@ class Shelves {
       const float top = all.min.y + head + row * static_cast<float>(i);
       rows_[scene_.holders[i]] = {{all.min.x, top}, {all.max.x, top + row}};
     }
+    const float bottom = all.min.y + head + row * static_cast<float>(count);
+    foot_ = {{all.min.x, bottom}, {all.max.x, bottom + 24}};
+    top_of_shelves_ = all.min.y + head;
     left_ = all.min.x + (all.size().x < 250 ? 34 : all.size().x < 420 ? 62 : 120);
     pitch_ = (all.max.x - 4 - left_) / static_cast<float>(parts_.size());
   }
@@ -129,9 +131,13 @@ class Shelves {
     if (scene_.sender != kNobody && head_.size().y > 30) {
       NodeLook look = look_of(moment_, scene_.subject, scene_.sender);
       if (look.tone != Tone::bad) look = {look.name, "", Tone::plain, look.icon, look.down};
-      source_ = paint_node_label(
-          canvas_, look, scene_.sender,
-          {{head_.centre().x - 20, head_.min.y}, {std::min(head_.centre().x + 90, head_.max.x), head_.min.y + 40}});
+      const float left = canvas_.is_narrow() ? std::max(head_.min.x, head_.max.x - 110) : head_.centre().x - 20;
+      const Box box{{left, head_.min.y}, {std::min(left + 110, head_.max.x), head_.min.y + 40}};
+      source_ = paint_node_label(canvas_, look, scene_.sender, box);
+      canvas_.reserve(box);
+      if (top_of_shelves_ > box.max.y + 12)
+        canvas_.line({source_->x, box.max.y}, {source_->x, top_of_shelves_},
+                     {canvas_.colours().muted, 1.5f, false, true});
     }
     const std::string rule =
         has_ring_ ? tr("buckets of keys") : trf("buckets of keys, by {}", moment_.worded(scene_.space.rule));
@@ -165,7 +171,7 @@ class Shelves {
 
   std::optional<Curve> route(const Packet& packet) const {
     const auto asks = facts_of<facts::KeyRequest>(*packet.message);
-    if (!source_ || asks.empty() || !rows_.contains(packet.to)) return std::nullopt;
+    if (!source_ || asks.empty() || asks.front().hash.empty() || !rows_.contains(packet.to)) return std::nullopt;
     const Point end = place(part_at(parts_, asks.front().hash), packet.to).centre();
     return Curve{*source_, {source_->x, head_.max.y + 20}, {end.x, head_.max.y}, end};
   }
@@ -182,6 +188,7 @@ class Shelves {
   bool has_ring_ = false;
   Box head_;
   Box foot_;
+  float top_of_shelves_ = 0;
   float left_ = 0;
   float pitch_ = 0;
 };

@@ -18,9 +18,11 @@ class Load {
   void paint() {
     lay_out();
     count_requests();
-    paint_bar();
+    const bool only_searches = searches_ > 0 && searches_ == total_;
+    if (!only_searches) paint_bar();
     for (const auto& [node, box] : owners_) paint_owner(node, box);
-    paint_bins();
+    paint_sender();
+    only_searches ? paint_searches() : paint_bins();
     paint_messages(moment_, canvas_,
                    [&](const Packet& packet) { return paint_drop(packet) ? std::nullopt : route(packet); });
   }
@@ -41,13 +43,21 @@ class Load {
     const float bar = all.max.y - owner - std::clamp(height * 0.09f, 10.0f, 36.0f);
     bar_ = {{all.min.x, bar - std::clamp(height * 0.1f, 18.0f, 32.0f)}, {all.max.x, bar}};
     plot_ = {all.min, {all.max.x, bar_.min.y - 3}};
-    const std::size_t count =
-        std::min(scene_.holders.size(), static_cast<std::size_t>(std::max(1.0f, all.size().x / 36)));
-    const float width = all.size().x / static_cast<float>(count);
-    for (std::size_t i = 0; i < count; ++i)
-      owners_[scene_.holders[i]] =
-          box_around({all.min.x + width * (static_cast<float>(i) + 0.5f), all.max.y - owner / 2},
-                     {width - (width > 150 ? 16 : 4), owner});
+    const std::size_t holders = scene_.holders.size();
+    const auto most = static_cast<std::size_t>(std::max(1.0f, all.size().x / 36));
+    const std::size_t rows = holders > most && owner >= 80 ? 2 : 1;
+    const std::size_t across = std::min(most, (holders + rows - 1) / rows);
+    const Point pitch{all.size().x / static_cast<float>(across), (owner + 4) / static_cast<float>(rows)};
+    top_of_owners_ = all.max.y - owner;
+    for (std::size_t i = 0; i < std::min(holders, rows * across); ++i) {
+      const std::size_t row = i / across;
+      owners_[scene_.holders[i]] = box_around({all.min.x + pitch.x * (static_cast<float>(i % across) + 0.5f),
+                                               top_of_owners_ - 2 + pitch.y * (static_cast<float>(row) + 0.5f)},
+                                              pitch - Point{pitch.x > 150 ? 16.0f : 4.0f, 4});
+    }
+    if (owners_.size() < holders)
+      canvas_.label({all.max.x, all.min.y + 8}, trf("{} of {} shards are drawn", owners_.size(), holders),
+                    {canvas_.colours().muted, 12, false, Align::right});
     // No bin lies across the border of two parts, as long as there are fewer parts than bins.
     constexpr std::size_t kBins = 30;
     bins_.resize(parts_.size() > 2 * kBins ? 2 * kBins
@@ -65,6 +75,15 @@ class Load {
     return bar_.min.x + bar_.size().x * static_cast<float>(n) / static_cast<float>(of);
   }
 
+  void add_to_bin(const KeysHistory::Request& request) {
+    Bin& bin = bins_[bin_of(request.asks)];
+    const std::string& key = request.asks.key;
+    if (bin.requests++ == 0) bin = {1, request.to, key};
+    bin.one_key = bin.one_key && key == bin.prefix;
+    bin.prefix.erase(std::mismatch(bin.prefix.begin(), bin.prefix.end(), key.begin(), key.end()).first,
+                     bin.prefix.end());
+  }
+
   void count_requests() {
     constexpr std::size_t kMostCounted = 1000;
     constexpr Duration kWindow = ms(3000);
@@ -73,12 +92,10 @@ class Load {
     Duration span = kWindow;
     while (request != all.begin() && (--request)->arrives + kWindow > moment_.now) {
       if (request->arrives > moment_.now) continue;
-      Bin& bin = bins_[bin_of(request->asks)];
-      const std::string& key = request->asks.key;
-      if (bin.requests++ == 0) bin = {1, request->to, key};
-      bin.one_key = bin.one_key && key == bin.prefix;
-      bin.prefix.erase(std::mismatch(bin.prefix.begin(), bin.prefix.end(), key.begin(), key.end()).first,
-                       bin.prefix.end());
+      if (request->asks.hash.empty())
+        ++searches_;
+      else
+        add_to_bin(*request);
       ++asked_[request->to];
       if (++total_ < kMostCounted) continue;
       span = std::max(moment_.now - request->arrives, Duration{1});
@@ -218,12 +235,29 @@ class Load {
     canvas_.label(at + Point{0, 17}, load, type);
   }
 
+  void paint_sender() {
+    if (scene_.sender == kNobody || plot_.size().y < 60) return;
+    NodeLook look = look_of(moment_, scene_.subject, scene_.sender);
+    if (look.tone != Tone::bad) look = {look.name, "", Tone::plain, look.icon, look.down};
+    source_ = paint_node_label(canvas_, look, scene_.sender, {plot_.min, plot_.min + Point{100, 34}});
+  }
+
+  Curve way_to(NodeId owner) const {
+    const Point start = source_.value_or(plot_.min) + Point{0, 16};
+    const Point end{owners_.at(owner).centre().x, top_of_owners_};
+    return {start, {start.x, lerp(start, end, 0.6f).y}, {end.x, lerp(start, end, 0.4f).y}, end};
+  }
+
+  void paint_searches() {
+    const auto asked = std::count_if(asked_.begin(), asked_.end(), [](const auto& each) { return each.second > 0; });
+    for (const auto& [node, box] : owners_)
+      if (asked_[node] > 0) canvas_.curve(way_to(node), {canvas_.colours().muted, 1, false, true});
+    const std::string words = trf("sends searches to {} of {} shards", asked, scene_.holders.size());
+    canvas_.label(plot_.min + Point{104, 17}, words, {});
+    canvas_.say(trf("Searches go to {} of {} shards.", asked, scene_.holders.size()));
+  }
+
   void paint_bins() {
-    if (scene_.sender != kNobody && plot_.size().y >= 60) {
-      NodeLook look = look_of(moment_, scene_.subject, scene_.sender);
-      if (look.tone != Tone::bad) look = {look.name, "", Tone::plain, look.icon, look.down};
-      source_ = paint_node_label(canvas_, look, scene_.sender, {plot_.min, plot_.min + Point{100, 34}});
-    }
     const auto tallest = std::max_element(bins_.begin(), bins_.end(),
                                           [](const Bin& a, const Bin& b) { return a.requests < b.requests; });
     // An even spread stays low, so that it is not taken for a peak.
@@ -259,6 +293,8 @@ class Load {
   /// A request drops onto its key. Keys that move go from owner to owner.
   std::optional<Curve> route(const Packet& packet) const {
     if (const auto asks = facts_of<facts::KeyRequest>(*packet.message); !asks.empty()) {
+      if (asks.front().hash.empty())
+        return owners_.contains(packet.to) ? std::optional(way_to(packet.to)) : std::nullopt;
       const Point end{x_of(2 * bin_of(asks.front()) + 1, 2 * bins_.size()), plot_.max.y};
       const Point start = source_ ? *source_ + Point{70, 0} : Point{end.x, plot_.min.y};
       return Curve{start, {std::max(start.x, end.x), start.y}, {end.x, start.y}, end};
@@ -277,12 +313,14 @@ class Load {
   const std::vector<facts::KeySpace::Part>& parts_;
   Box plot_;
   Box bar_;
+  float top_of_owners_ = 0;
   std::map<NodeId, Box> owners_;
   std::optional<Point> source_;
   std::vector<Bin> bins_;
   std::map<NodeId, std::size_t> asked_;
   std::size_t total_ = 0;
-  double seconds_ = 1;  ///< In which the counted requests have arrived.
+  std::size_t searches_ = 0;  ///< Those of the total that have no key.
+  double seconds_ = 1;        ///< In which the counted requests have arrived.
 };
 
 }  // namespace
