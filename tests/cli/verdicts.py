@@ -81,7 +81,8 @@ class Retries(unittest.TestCase):
     def test_backends_with_their_own_way_to_the_store_take_the_same_steps(self):
         zones = [service(f"app{zone}", self.WRITE.replace("store", f"relay{zone}")) for zone in (1, 2)]
         relays = service("relay1..relay2", "{do: call, to: store, timeout: 50ms}")
-        self.assertAlmostEqual(self.failed_share(users("servers: app1..app2, rate: 50, attempts: 5"), *zones, relays), 0.1, delta=0.03)
+        asking = users("servers: app1..app2, rate: 50, attempts: 5")
+        self.assertAlmostEqual(self.failed_share(asking, *zones, relays), 0.1, delta=0.03)
 
     def test_two_steps_with_a_chance_are_drawn_apart(self):
         front = (users("servers: app, rate: 50, attempts: 4"), service("relay", "{do: call, to: store, timeout: 50ms}"))

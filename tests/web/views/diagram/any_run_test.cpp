@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "core/scenario/teaching/default_diagram.h"
 #include "tests/runnable.h"
 #include "tests/sample.h"
 #include "tests/web/views/diagram/easel.h"
@@ -83,7 +84,7 @@ TEST_CASE("beyond the reach of the replay, a diagram draws the same present", "[
   Easel easel;
   const auto marks_with = [&](ReplayLags lags) {
     easel.lags = lags;
-    easel.open(Easel::load(c.scenario), c.kind);
+    easel.open(Easel::load(c.scenario), picture_of(c.kind, false));  // A chart beside it would need the replay.
     easel.draw(c.at, {900, 700});
     std::vector<std::string> words;
     for (const diagram::Meaning::Mark& mark : easel.marks(c.part)) words.push_back(mark.words);

@@ -166,7 +166,7 @@ TEST_CASE("a default log does not pass old news for the present", "[full]") {
                                                                                   ContainsSubstring("|out of touch|") &&
                                                                                   !ContainsSubstring("|in sync|"));
   CHECK_THAT(texts_at(easel, "kafka/watermark_truncation", ms(8000)), ContainsSubstring("|old leader|"));
-  CHECK_THAT(texts_at(easel, "kafka/last_replica_standing", ms(12000)), ContainsSubstring("|no leader|"));
+  CHECK_THAT(texts_at(easel, "kafka/last_replica_standing", ms(12000)), ContainsSubstring("|nobody leads|"));
 }
 
 TEST_CASE("a default log tells that it is stuck, and which way a cut goes", "[full]") {

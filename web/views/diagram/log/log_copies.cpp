@@ -51,7 +51,8 @@ void Painter::paint_commit_words(const Block& block, const Box& line) {
   };
   if (is_default(subject_) && &block == &grid_.blocks.back() && !block.log->leading(now) &&
       std::any_of(block.log->copies.begin(), block.log->copies.end(), has_led)) {
-    canvas_.label({grid_.left, grid_.footer.centre().y + 1}, tr("no leader"), {canvas_.tone(Tone::waiting), 14, true});
+    canvas_.label({grid_.left, grid_.footer.centre().y + 1}, tr("nobody leads"),
+                  {canvas_.tone(Tone::waiting), 14, true});
     return canvas_.say(tr("The log has no leader."));
   }
   if (const auto open = std::llround(block.log->end.at_or(now, 0) - last - 1);
