@@ -65,9 +65,8 @@ void read_stored_values(const World& world, NodeId node, std::vector<facts::Stor
     out.push_back({lost->key, lost->erases ? "erased" : lost->value, stamp_of(*lost), true});
 }
 
-/// Also the clocks of the replicas that order writes by TrueTime, and the write that waits.
+/// The clocks of the replicas that order writes by TrueTime, and the write that waits. Without such replicas, the other clocks.
 void read_tables(const World& world, std::vector<facts::Table>& all) {
-  add_kept_clocks(world, all);
   facts::Table table{"TrueTime"};
   Time commit{};
   std::size_t replicas = 0;
@@ -81,7 +80,8 @@ void read_tables(const World& world, std::vector<facts::Table>& all) {
     commit = std::max({commit, store->disk.last_stamp, clock.waits_for.value_or(Time{})});
     parts::add_bounded_clock(world, clock, table);
   }
-  if (replicas == 0 || replicas > facts::Table::kMostRows) return;
+  if (replicas == 0) return add_kept_clocks(world, all);
+  if (replicas > facts::Table::kMostRows) return;
   table.room = replicas;
   parts::mark_true_time(world, commit, table);
   all.push_back(std::move(table));

@@ -249,9 +249,8 @@ void History::follow_snapshots(const Step& step) {
       }
       const auto row = [&](NodeId of) { return std::find(shown_.begin(), shown_.end(), of); };
       std::vector<Path::Stop>& stops = content_.paths[number].stops;
-      stops.insert(std::partition_point(stops.begin(), stops.end(),
-                                        [&](const Path::Stop& s) { return row(s.node) < row(node); }),
-                   {node, step.now()});
+      const auto is_above = [&, own = row(node)](const Path::Stop& s) { return row(s.node) < own; };
+      stops.insert(std::partition_point(stops.begin(), stops.end(), is_above), {node, step.now()});
       add({node, step.now(), {std::move(point.state), Tone::active}});
     }
 }

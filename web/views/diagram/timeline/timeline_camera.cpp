@@ -34,7 +34,8 @@ void Sheet::paint_cone(const Row& row) {
 }
 
 void Sheet::paint_density() {
-  const auto& [width, bins] = content_.density;
+  const auto width = content_.density.width;
+  const auto& bins = content_.density.bins;
   std::uint32_t most_events = 4;
   std::uint32_t most_crossing = 4;
   for (const Density::Bin& bin : bins) {
@@ -155,7 +156,8 @@ Pick Sheet::pick(Point point, float slack) const {
   for (const Row& row : rows())
     if (std::abs(row.y - point.y) <= pitch_ / 2) found.node = row.node;
   if (!plot_.contains(point)) return found;
-  const auto& [width, bins] = content_.density;
+  const auto width = content_.density.width;
+  const auto& bins = content_.density.bins;
   for (const Density::Bin& bin : bins) {
     if (bin.node != found.node || found.at < bin.begin || found.at >= bin.begin + width) continue;
     found.box = box_around({point.x, row_of(bin.node)->y}, kPickedSize);
