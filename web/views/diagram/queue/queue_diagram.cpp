@@ -187,7 +187,8 @@ class Painter {
     if (end - waiting.begin() < kLeast) {
       end = std::find_if(waiting.begin(), waiting.end(), [&](const auto* p) { return p->token->key != first.key; });
       // Equal requests are a waste only behind a cache, which needs one answer.
-      if (end != waiting.end() || first.message || facts_of<facts::CopyLifetime>(moment_.world(), first.from).empty())
+      if (end != waiting.end() || first.message || first.from == kNobody ||
+          facts_of<facts::CopyLifetime>(moment_.world(), first.from).empty())
         return;
       words = tr("all for the same page");
     }
