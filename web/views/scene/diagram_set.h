@@ -12,8 +12,8 @@ namespace netsplit {
 
 /// How many events a replay may be behind the moment shown.
 struct ReplayLags {
-  std::uint64_t shown = 20'000;        ///< Beyond this, the present is drawn without its past.
-  std::uint64_t followed = 2'000'000;  ///< Beyond this, the replay goes on only for diagrams that have a time axis.
+  std::uint64_t shown = 20'000;      ///< Beyond this, the present is drawn without its past.
+  std::uint64_t followed = 500'000;  ///< Beyond this, the replay goes on only for diagrams that have a time axis.
 };
 
 /// The diagrams of one picture of one run, with the replay that feeds them.
