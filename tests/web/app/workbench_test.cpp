@@ -289,6 +289,7 @@ TEST_CASE("the question about figure 8 shows all five logs, but not what is comm
 TEST_CASE("a comparison has a row for each protocol, and its table goes with it", "[full]") {
   Desk desk;
   REQUIRE(desk.app->open_named("agreement/side_by_side"));
+  desk.app->seek_to(std::chrono::seconds{3});  // A user's row appears with its first answer.
   desk.arrive();
   CHECK(desk.has_widget("diagram.node.raft-writer"));
   CHECK(desk.has_widget("diagram.node.pbft-writer"));
@@ -296,6 +297,23 @@ TEST_CASE("a comparison has a row for each protocol, and its table goes with it"
   REQUIRE(desk.app->open_named("raft/steady_state"));
   desk.arrive();
   CHECK_FALSE(desk.has_widget("pane.lower"));
+}
+
+TEST_CASE("the history of a small run has no lane of the larger one before it") {
+  Desk desk;
+  const auto look_at_history = [&](const std::string& servers, const std::string& client, int seconds) {
+    REQUIRE(desk.app->files().open_anything(R"({"version": 3, "nodes": [{"role": "raft.server", "name": ")" + servers +
+                                                R"("}, {"role": "kv.client", "name": ")" + client + R"("}]})",
+                                            "run.json"));
+    desk.app->seek_to(std::chrono::seconds{seconds});
+    desk.arrive();
+    show_tab(desk, "history");
+    desk.rest();
+    CHECK(desk.page.mirror.find("Operations in sight") != std::string::npos);
+    show_tab(desk, "events");
+  };
+  look_at_history("s1..s5", "anna", 1);
+  look_at_history("s1", "ben", 5);
 }
 
 }  // namespace netsplit::workbench_test

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <utility>
 
 #include "core/contracts/database.h"
 #include "core/contracts/kv.h"
@@ -142,6 +143,7 @@ void HistoryView::draw(const PanelContext& context) {
   }
   groups_.clear();
   if (mode_ == Mode::list) return draw_operations(context);
+  if (const std::uint32_t run = context.index.edition().run; std::exchange(run_, run) != run) lanes_ = {};
   lanes_.follow(context.timeline);
   pane_.window().follow(whole_span(context), context.world().now());
   if (lanes_.lanes().empty()) {

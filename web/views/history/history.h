@@ -39,6 +39,7 @@ class HistoryView final : public View {
 
   TimelinePane pane_;
   Lanes lanes_;
+  std::uint32_t run_ = 0;               ///< The run whose operations the lanes hold.
   std::vector<OperationGroup> groups_;  ///< By bar. Their operations are valid only during `draw`.
   Mode mode_ = Mode::bars;
   OrderStrip strip_;
