@@ -73,7 +73,9 @@ void paint_figures(Canvas& canvas, const Panel& panel, const PanelReading& readi
   const std::size_t columns = std::min(count, static_cast<std::size_t>(std::max(1.0f, body.size().x / 104)));
   const std::size_t rows =
       std::min((count + columns - 1) / columns, static_cast<std::size_t>(std::max(1.0f, body.size().y / 60)));
-  const Point size{body.size().x / static_cast<float>(columns), body.size().y / static_cast<float>(rows)};
+  const float room_for_more = count > rows * columns ? 28 : 0;
+  const Point size{(body.size().x - room_for_more) / static_cast<float>(columns),
+                   body.size().y / static_cast<float>(rows)};
   for (std::size_t i = 0; i < std::min(count, rows * columns); ++i) {
     const Point min =
         body.min + Point{size.x * static_cast<float>(i % columns), size.y * static_cast<float>(i / columns)};
