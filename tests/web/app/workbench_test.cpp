@@ -307,10 +307,11 @@ TEST_CASE("the history of a small run has no lane of the larger one before it") 
                                             "run.json"));
     desk.app->seek_to(std::chrono::seconds{seconds});
     desk.arrive();
-    show_tab(desk, "history");
+    desk.app->ask("view.history");
     desk.rest();
     CHECK(desk.page.mirror.find("Operations in sight") != std::string::npos);
-    show_tab(desk, "events");
+    desk.app->ask("view.events");
+    desk.rest();
   };
   look_at_history("s1..s5", "anna", 1);
   look_at_history("s1", "ben", 5);

@@ -143,6 +143,8 @@ diagram::Meaning DiagramSet::paint(const diagram::Moment& moment, ImDrawList& li
     diagram::Canvas canvas(list, theme, rooms[i], meaning, has_words);
     paint_one(i, moment, canvas);
   }
+  // A node that was clipped away cannot be tapped.
+  std::erase_if(meaning.nodes, [&](const auto& node) { return node.box.centre().y > room.max.y; });
   return meaning;
 }
 

@@ -193,7 +193,7 @@ TEST_CASE("a notice covers no node, on a phone, on a desk and in an embed") {
     desk.rest(40);
     const Rect notice = desk.widget("notice");
     for (const auto& [name, at] : desk.nodes()) {
-      INFO(name);
+      INFO(name << " is at a height of " << at.y << ", and the notice begins at " << notice.min.y);
       CHECK_FALSE(within(notice, at, 8));
     }
   }
