@@ -4,7 +4,7 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { address, browser, open, screenshot, watchPolicy } from "./harness.mjs";
-import { middle, press, settle } from "./hands.mjs";
+import { middle, press, settle, widget } from "./hands.mjs";
 
 const moment = (frame) => frame.evaluate(() => netsplitPage.probe("moment"));
 
@@ -96,7 +96,7 @@ async function isUsed(page, frame) {
   await page.evaluate(() => { window.changes = []; sim.on("changed", (change) => changes.push(change)); return sim.load({ scenario: "raft/leader_crash" }).then(() => sim.seek(3000)); });
   const { s2 } = await frame.evaluate(() => netsplitPage.probe("nodes"));
   await press(page, await at(frame, s2), frame);
-  await page.keyboard.press("c");
+  await press(page, await at(frame, middle(await widget(frame, "stage/menu/crash"))), frame);
   await page.waitForFunction(() => changes.some(({ commands }) => commands === 1));
   const { link, hash } = await page.evaluate(() => sim.state());
   await page.evaluate(() => sim.load({ scenario: "raft/steady_state" }));

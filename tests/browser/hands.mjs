@@ -71,7 +71,7 @@ const lastPresses = new WeakMap();
 // Does a press at this place once it would no longer be the second half of a double click.
 export async function singly(page, { x, y }, doPress) {
   const last = lastPresses.get(page);
-  if (last && Math.hypot(x - last.x, y - last.y) < 8) await page.waitForTimeout(Math.max(0, last.time + 320 - Date.now()));
+  if (last && Math.hypot(x - last.x, y - last.y) < 8) await pass(Math.max(0, last.time + 320 - Date.now()));
   await doPress();
   lastPresses.set(page, { x, y, time: Date.now() });
 }

@@ -22,7 +22,7 @@ std::unique_ptr<CardPicture> card_of(const std::string& nodes, const std::string
 
 }  // namespace
 
-TEST_CASE("cards without a diagram show their networks, each in its own room, and who is down at the end") {
+TEST_CASE("cards without a diagram show their networks, each in its own room, and who is down at the end", "[full]") {
   const std::string nodes = R"({"name": "s1..s13", "role": "abd.server"})";
   const auto left = card_of(nodes, "");
   const auto right = card_of(nodes, R"({"at": "1s", "do": "crash", "node": "s1"})");
