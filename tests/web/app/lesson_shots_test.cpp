@@ -96,10 +96,12 @@ TEST_CASE("screenshots of scenarios in the workbench, two thirds through their r
   Photographer desk(folder, {1280, 800}, {.dark = false});
   std::istringstream list(names);
   for (std::string name; list >> name;) {
-    REQUIRE(desk.app->open_named(name));
+    std::ifstream file(name);
+    const std::string text{std::istreambuf_iterator<char>(file), {}};
+    REQUIRE((file ? desk.app->files().open_anything(text, name) : desk.app->open_named(name)));
     desk.rest();
     desk.pause();
-    desk.app->seek_to(std::get<Scenario>(load_builtin(name)).until / 3 * 2);
+    desk.app->seek_to(std::get<Scenario>(file ? load_scenario(text, name) : load_builtin(name)).until / 3 * 2);
     desk.arrive();
     std::replace(name.begin(), name.end(), '/', '.');
     for (const ImVec2 size : {ImVec2{390, 844}, ImVec2{1280, 800}}) {
