@@ -17,6 +17,8 @@ function(netsplit_page_program target folder name)
   else()
     # An article runs several players at once, and none has an interpreter or a search that needs a deep stack.
     target_link_options(${target} PRIVATE -sEXPORT_NAME=createNetsplitPlayer -sINITIAL_MEMORY=16777216 -sTOTAL_STACK=2097152)
+    # A player opens no file, but SDL's references to stdio would bring in the script of a whole file system.
+    target_link_options(${target} PRIVATE -sFILESYSTEM=0)
   endif()
   target_link_options(${target} PRIVATE
     -sMODULARIZE=1 -sENVIRONMENT=web,worker
