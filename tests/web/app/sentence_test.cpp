@@ -9,6 +9,7 @@ namespace netsplit::sentence_test {
 namespace {
 
 using Catch::Matchers::ContainsSubstring;
+using Catch::Matchers::EndsWith;
 using Catch::Matchers::Matches;
 using Catch::Matchers::StartsWith;
 
@@ -47,9 +48,8 @@ TEST_CASE("the sentence says who suffers while others are served", "[full]") {
   CHECK_THAT(Glance("dynamo/stand_ins").state("sentence"), ContainsSubstring("Badly served: strict."));
 }
 
-TEST_CASE("without users, the sentence names what holds and says what the nodes do", "[full]") {
-  CHECK_THAT(Glance("time/asymmetric_link").state("sentence"),
-             StartsWith("The claim \"") && ContainsSubstring("by asking time servers"));
+TEST_CASE("without users, the sentence names what holds", "[full]") {
+  CHECK_THAT(Glance("time/asymmetric_link").state("sentence"), StartsWith("The claim \"") && EndsWith("holds so far."));
 }
 
 TEST_CASE("the time bar of a phone names long commands in few words", "[full]") {

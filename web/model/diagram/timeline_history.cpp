@@ -1,4 +1,5 @@
 #include "web/model/diagram/timeline_history.h"
+#include "web/base/words.h"
 
 #include <algorithm>
 
@@ -212,7 +213,7 @@ void History::take(const Step& step, RecordId id, const Record& record) {
   if (record.kind == violated && !marks_judge_ && record.value < step.world().violations().size())
     add({line(record.node) ? record.node : kNobody,
          record.time,
-         {std::string(record.label->name), Tone::bad},
+         {trf("broken: {}", record.label->name), Tone::bad},
          {},
          step.world().violations()[record.value].why,
          true});

@@ -7,7 +7,6 @@
 #include <set>
 #include <vector>
 
-#include "core/protocols/catalog.h"
 #include "core/scenario/measures/amount_text.h"
 #include "core/text/words.h"
 #include "core/timeline/command_words.h"
@@ -204,7 +203,7 @@ std::string broken_sentence(const Timeline& timeline, const Scenario& scenario, 
   return trf("At {}, {} got an old or impossible value.", short_duration(answer->time), node_name(world, answer->node));
 }
 
-/// Without users, it names what was checked, and says what the nodes do. It never calls the whole system well.
+/// Without users, it names what was checked. It never calls the whole system well.
 Headline headline_without_users(const World& world, const Scenario& scenario, const RunVerdict& verdict) {
   const RunHealth& health = *verdict.health;
   if (verdict.tone == Tone::good && health.status == HealthStatus::healthy && !health.checked.empty())
@@ -216,9 +215,6 @@ Headline headline_without_users(const World& world, const Scenario& scenario, co
     for (const Label* made : monitor.made())
       if (!claim || std::find(holds.begin(), holds.end(), made->name) != holds.end()) claim = made;
   Headline line{verdict.tone, short_verdict(verdict)};
-  if (const RoleEntry* role = world.nodes() > 0 ? find_role(world.hosts().back().role_name) : nullptr;
-      role && health.checked.empty())
-    line.reasons.push_back(trf("{}: {}", world.hosts().back().name, role->doc));
   if (verdict.tone == Tone::good && claim) line.text = trf("The claim \"{}\" holds so far.", humanize(claim->name));
   return line;
 }

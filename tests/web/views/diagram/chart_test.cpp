@@ -70,7 +70,7 @@ TEST_CASE("a chart without series shows the requests, also as a strip", "[full]"
   easel.open(Easel::load("tour/observability"), DiagramKind::chart);
   for (const Point size : {Point{300, 60}, Point{612, 60}, Point{300, 120}, Point{900, 700}}) {
     CHECK(easel.draw(10s, size).axes.size() == 1);
-    CHECK_THAT(easel.said(), ContainsSubstring("served: 4 a second now") && ContainsSubstring("failed: 0 a second"));
+    CHECK_THAT(easel.said(), ContainsSubstring("served: 4 a second now") && ContainsSubstring("failing: 0 a second"));
     CHECK(easel.unreadable().empty());
   }
   easel.open(Easel::load("course/prometheus_alerts"), picture_of(DiagramKind::chart, false));

@@ -48,7 +48,7 @@ TEST_CASE("a chart of a system has its servers above a row for each user, and no
     CHECK(easel.marks("master").at(0).box.max.y < meaning.axes.at(0).box.min.y);
     const float axis = easel.marks("Time runs").at(0).box.min.y;
     const auto is_label = [&](const auto& text) {
-      return text.words.starts_with("failed") && text.box.max.y < axis + 1;
+      return text.words.starts_with("failing") && text.box.max.y < axis + 1;
     };
     CHECK(std::count_if(meaning.texts.begin(), meaning.texts.end(), is_label) == 10);
   }
