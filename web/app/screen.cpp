@@ -176,6 +176,11 @@ void Screen::open_view(std::string_view id) {
 
 void Screen::tell_view(std::string_view id, std::string_view what) {
   open_view(id);
+  // The file that brings this view may also end the drawing, which then gives the earlier panes back.
+  if (own_panes_ && choice_.drawing && id == kDashboardView) {
+    own_panes_->lower = choice_.lower;
+    own_panes_->lower_height = choice_.lower_height;
+  }
   if (View* view = chosen_view()) view->choose(what);
 }
 

@@ -116,6 +116,9 @@ TEST_CASE("manifests add up to one drawing, and alert rules take them to their c
   CHECK(desk.size_at("/nodes") == 8);
   desk.drop("groups:\n- name: a\n  rules:\n  - {alert: Down, expr: up == 0}\n", "rules.yaml");
   CHECK_THAT(desk.text(), ContainsSubstring("kubernetes.kubectl"));
+  desk.idle(4);
+  CHECK(desk.state("drawing") == "false");
+  CHECK(desk.has_widget("pane.lower"));  // It has the dashboard, which tells what the rules do.
 }
 
 TEST_CASE("fifty services fit the screen with their names, and no box covers another", "[drawn]") {
