@@ -43,6 +43,10 @@ std::vector<Texts> samples() {
       {workload("a") + service("a") +
        object("networking.istio.io/v1", "VirtualService", "v",
               "spec: {hosts: [a], gateways: [g], http: [{route: [{destination: {host: a}}]}]}")},
+      {workload("a") + service("a") +
+       object("networking.istio.io/v1", "VirtualService", "v",
+              "spec: {hosts: [a], http: [{match: [{headers: {x-group: {exact: stand-in-1}}}, {headers: {x-group: "
+              "{exact: testers}}}], route: [{destination: {host: a}}]}]}")},
       {R"([{"traceId": "1", "id": "1", "kind": "SERVER", "name": "get", "timestamp": 1000000, "duration": 900, "localEndpoint": {"serviceName": "a"}},
           {"traceId": "1", "id": "2", "parentId": "1", "kind": "CLIENT", "name": "get", "timestamp": 1000100, "duration": 100,
            "localEndpoint": {"serviceName": "a"}, "remoteEndpoint": {"serviceName": "b"}, "tags": {"error": "true"}},

@@ -44,8 +44,7 @@ constexpr AssumptionKind kMeshAssumptions[] = {
      ReportLevel::warning},
     {"values-differ",
      "Rules that were imported apart compare {} with exact values, which are taken to differ. If they share one, "
-     "import "
-     "those rules together.",
+     "import those rules together.",
      nullptr, ReportLevel::warning},
     {"test-requests",
      "No manifest says who calls whom. From {} s on, clients send {} of test request, for the rules and the Services, "
