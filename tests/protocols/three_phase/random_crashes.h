@@ -26,8 +26,9 @@ inline transaction::Setup with_crashes(Rng& rng, bool return_all) {
         add(fmt::format(R"({{"at": "{}ms", "do": "cut", "from": "{}", "to": "{}", "one_way": true, "for": "{}ms"}})",
                         at, kNodes[i], kNodes[to], dying));
     const std::uint64_t longest = rng.below(2) == 0 ? 100 : 1500;
-    const std::uint64_t down = return_all || rng.below(2) == 0 ? 1 + rng.below(longest) : 0;
-    add(fmt::format(R"({{"at": "{}ms", "do": "crash", "node": "{}", "for": "{}ms"}})", at + dying, kNodes[i], down));
+    const bool returns = return_all || rng.below(2) == 0;
+    const std::string length = returns ? fmt::format(R"(, "for": "{}ms")", 1 + rng.below(longest)) : "";
+    add(fmt::format(R"({{"at": "{}ms", "do": "crash", "node": "{}"{}}})", at + dying, kNodes[i], length));
   }
   return setup;
 }
