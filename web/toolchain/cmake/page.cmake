@@ -42,8 +42,8 @@ function(netsplit_page_program target folder name)
     --always-inline-max-function-size=12 --one-caller-inline-max-function-size=0 --flexible-inline-max-function-size=0
     --shrink-level=2 --optimize-level=2 --low-memory-unused optimize-added-constants remove-unused-names remove-unused-brs
     optimize-instructions precompute simplify-locals vacuum coalesce-locals simplify-locals vacuum reorder-locals merge-blocks
-    remove-unused-brs optimize-instructions dae code-folding rse vacuum duplicate-function-elimination
-    remove-unused-module-elements generate-stack-ir optimize-stack-ir)
+    remove-unused-brs optimize-instructions vacuum duplicate-function-elimination dae code-folding rse vacuum merge-blocks
+    remove-unused-brs duplicate-function-elimination remove-unused-module-elements generate-stack-ir optimize-stack-ir)
   list(JOIN passes "," passes)
   target_link_options(${target} PRIVATE "-sBINARYEN_EXTRA_PASSES=${passes}")
 endfunction()
